@@ -10,6 +10,71 @@ const PROXIES = 'this.random.shuffle(this.others().filter((node) => node !== tar
 
 const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...edits: Edit[]])[] = [
   [
+    'a period without a probe between two rounds',
+    'A1',
+    /no ping in the period that began at 3000 ms\. When a round is over/,
+    [
+      'prober.ts',
+      'if (this.order.length === 0)',
+      'if (this.order.length === 0 || this.lastNumber > 0)',
+    ],
+  ],
+  [
+    'a welcome that lists each suspect with the first incarnation',
+    'D12',
+    /with the incarnation that is suspected/,
+    [
+      'member.ts',
+      '...others]',
+      "...others.map((one) => (one.state === 'suspect' ? { ...one, incarnation: 0 } : one))]",
+    ],
+  ],
+  [
+    "a join that does not answer the open 'leave'",
+    'D9',
+    /during its departure to join.*Answer each open 'leave' then/,
+    ['member.ts', 'private join(id: RequestId): void {', '$& this.leaveRequest = undefined;'],
+  ],
+  [
+    'a proxy that does not ping for a leaver',
+    'D21',
+    /said so in its ping-req/,
+    ['member.ts', "case 'ping-req':", "$& if (this.recordOf(from)?.state === 'left') return;"],
+  ],
+  [
+    'a worst health of 7',
+    'E2',
+    /The health stayed at 7/,
+    ['lifeguard.ts', 'WORST_HEALTH = 8', 'WORST_HEALTH = 7'],
+  ],
+  [
+    'a health above 8',
+    'E2',
+    /may have risen above 8/,
+    ['lifeguard.ts', 'WORST_HEALTH = 8', 'WORST_HEALTH = 100'],
+    ['lifeguard.ts', 'periodMs() * (this.health + 1)', 'periodMs() * Math.min(9, this.health + 1)'],
+    ['lifeguard.ts', 'WithinMs() * (this.health + 1)', 'WithinMs() * Math.min(9, this.health + 1)'],
+  ],
+  [
+    'a period whose timer is set before the last probe is judged',
+    'E2',
+    /first judge the last probe/,
+    ['prober.ts', "this.setTimer('period', this.periodMs());", ''],
+    ['prober.ts', 'this.endProbe();', "this.setTimer('period', this.periodMs()); $&"],
+  ],
+  [
+    'nacks that are compared with PROXIES',
+    'E7',
+    /can ask only 1 instead of 3.*do not compare the nacks with PROXIES/,
+    ['lifeguard.ts', '[...proxies]', "proxies.length < 3 ? [...proxies, 'none'] : [...proxies]"],
+  ],
+  [
+    'a nack whose number is not compared',
+    'E7',
+    /sent only a late nack/,
+    ['lifeguard.ts', 'if (this.probe?.number === number) this.hearProxy', 'this.hearProxy'],
+  ],
+  [
     'a target that is taken out of the chosen proxies',
     'A3',
     /did ask 3\. Take the target out of the list before/,

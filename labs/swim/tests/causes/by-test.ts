@@ -18,7 +18,13 @@ import { earlyRetirement } from './early-retirement.ts';
 import { emptyPeriod } from './empty-period.ts';
 import { fewPlaces } from './few-places.ts';
 import { sometimesTooFew } from './few-proxies.ts';
-import { freeProbeOfASuspect, paidForOldNews } from './health-events.ts';
+import {
+  freeProbeOfASuspect,
+  lateHealth,
+  paidForOldNews,
+  unaskedProxyIsSilent,
+  wrongWorstHealth,
+} from './health-events.ts';
 import { missedIntroduction } from './introductions.ts';
 import {
   activeAfterLeaving,
@@ -57,7 +63,7 @@ import {
   waitOfASmallerGroup,
 } from './witness-waits.ts';
 import { unheardWitnesses } from './witnesses.ts';
-import { probeOfItself, shortRounds } from './wrong-rounds.ts';
+import { pauseBetweenRounds, probeOfItself, shortRounds } from './wrong-rounds.ts';
 import {
   confirmedByAProbe,
   forgottenSuspicion,
@@ -69,7 +75,14 @@ import {
 export function withCauses(test: LabTest): readonly LabTest[] {
   switch (test.id) {
     case 'A1':
-      return explained([test], needlessReport, needlessRequest, shiftedPeriod, stoppedPeriods);
+      return explained(
+        [test],
+        needlessReport,
+        needlessRequest,
+        shiftedPeriod,
+        stoppedPeriods,
+        pauseBetweenRounds,
+      );
     case 'A2':
       return explained([test], reportOfItself, reportOfTheLiving);
     case 'A3':
@@ -177,6 +190,8 @@ export function withCauses(test: LabTest): readonly LabTest[] {
         wrongPace,
         freeProbeOfASuspect,
         paidForOldNews,
+        wrongWorstHealth,
+        lateHealth,
       );
     case 'E3':
       return explained(explainedStops([test], timerInThePast), lostVerdict, repeatedWitness);
@@ -189,7 +204,7 @@ export function withCauses(test: LabTest): readonly LabTest[] {
         deafAndSilent,
       );
     case 'E7':
-      return explained([test], restartedPeriod);
+      return explained([test], restartedPeriod, unaskedProxyIsSilent);
     case 'E8':
       return explained(explainedStops([test], timerInThePast), waitFromAWitness);
     default:

@@ -2,7 +2,7 @@
 
 import type { Explainer, Violation } from '@netsplit/harness';
 import type { Swim } from '../../contract.ts';
-import { nodeOf, PERIOD_MS } from '../../given.ts';
+import { nodeOf, PERIOD_MS, PROXIES } from '../../given.ts';
 import type { Group, Report } from '../group.ts';
 import { PACE } from '../part-e/health.ts';
 
@@ -84,4 +84,51 @@ export const paidForOldNews: Explainer<Swim> = (cluster, violation) => {
         'Add 1 to your health only when you raise your incarnation. A suspicion that you have refuted already is old news, and costs nothing. If that is so in your code, check what the last probe changed: an acked one takes 1 away.',
     }
   );
+};
+
+/** The health stopped below the worst, or an acked probe did not take it down from there. */
+export const wrongWorstHealth: Explainer<Swim> = (_cluster, violation) => {
+  if (violation.kind !== 'invariant' || violation.rule !== PACE) return undefined;
+  const { sentence } = violation;
+  if (/ (waited 2400|lasted 8000) ms.* had been 7, \S+ had not answered/.test(sentence))
+    return {
+      advice:
+        'The health stayed at 7 after a failed probe. The best health is 0, and the worst is 8: then a period lasts nine times as long.',
+    };
+  if (/ lasted 9000 ms.* had been 8, \S+ had answered, so/.test(sentence))
+    return {
+      advice:
+        'The period stayed the longest after an acked probe, which takes 1 away. Your health may have risen above 8 before. Limit the health itself to 8 each time it changes, and not only the length of the period.',
+    };
+  return undefined;
+};
+
+/** A period grew after an acked probe, and the probe before that one had failed. */
+export const lateHealth: Explainer<Swim> = (cluster, violation) => {
+  const period = wrongPeriod(violation);
+  if (period === undefined || period.change <= 0) return undefined;
+  if (!/had answered, so/.test(violation.sentence)) return undefined;
+  const { node, fromMs } = period;
+  const failure = cluster
+    .outputs('believes')
+    .find((act) => act.node === node && act.atMs === fromMs && act.data.state === 'suspect');
+  return (
+    failure && {
+      sentence: `One period earlier, a probe of ${node} had failed (#${failure.event})`,
+      advice:
+        'The point for that probe seems to count one period late. When a period begins, first judge the last probe and change the health. Only then set the timer, to PERIOD_MS * (health + 1).',
+    }
+  );
+};
+
+/** For E7: every proxy of a small group sent a nack, and the probe cost as much as one with a silent proxy. */
+export const unaskedProxyIsSilent: Explainer<Swim> = (cluster, violation) => {
+  const period = wrongPeriod(violation);
+  const proxies = cluster.nodes.length - 2;
+  if (period === undefined || period.change < 2 || proxies >= PROXIES) return undefined;
+  if (!violation.sentence.includes('every proxy had sent a nack, so')) return undefined;
+  return {
+    sentence: `In this group ${period.node} can ask only ${proxies} instead of ${PROXIES}`,
+    advice: `That probe cost ${period.change} points. It costs 1 by the paper's rule, and none by memberlist's. Only a proxy that you have asked can be silent, so do not compare the nacks with PROXIES. Take a proxy off your list when its nack comes.`,
+  };
 };

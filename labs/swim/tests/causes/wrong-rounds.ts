@@ -2,7 +2,7 @@
 
 import type { Explainer } from '@netsplit/harness';
 import type { Swim } from '../../contract.ts';
-import { isReport, probesOf } from '../group.ts';
+import { isReport, periods, probesOf } from '../group.ts';
 
 export const probeOfItself: Explainer<Swim> = (cluster) => {
   const [at] = probesOf(cluster, 'm1').filter(({ to }) => to === 'm1');
@@ -33,5 +33,19 @@ export const shortRounds: Explainer<Swim> = (cluster, { sentence }) => {
     sentence: `Each member begins a new round after ${length} probes instead of ${length + 1}`,
     advice:
       'Each round skips one place of your list. Begin at index 0, and shuffle anew only after the last member of the list has had its turn.',
+  };
+};
+
+/** For A1: m1 probed each other member once, let one period pass without a probe, and then went on. */
+export const pauseBetweenRounds: Explainer<Swim> = (cluster) => {
+  const round = cluster.nodes.length - 1;
+  const probes = probesOf(cluster, 'm1');
+  const [last, next] = probes.slice(round - 1);
+  if (last?.atMs !== periods(round - 1) || next?.atMs !== periods(round + 1)) return undefined;
+  return {
+    sentence: `Its first round ended with #${last.event}, and it sent no ping in the period that began at ${periods(round)} ms`,
+    at: next,
+    advice:
+      'When a round is over, shuffle anew and probe the first member of the new round in the same period.',
   };
 };

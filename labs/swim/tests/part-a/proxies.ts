@@ -21,6 +21,7 @@ export const proxies = labTest<Swim>({
     await askASimilarName(subject);
     await hearASlowTarget(subject);
     await hearALateRequest(subject);
+    await askAfterALostErrand(subject);
     await outliveAnOlderErrand(subject);
     await hearALateAck(subject);
     for (const pinged of ['as its own probe', 'for m3'] as const) await pingAnew(subject, pinged);
@@ -169,6 +170,20 @@ async function hearALateRequest(subject: Subject<Swim>): Promise<void> {
     asked,
     'Then a late request of m2 from the period before arrived',
     'One member may have two errands with you, because a late request may follow a new one. Keep errands under the number of your own ping, not under the asker.',
+  );
+}
+
+/** The first request took long on its way, so its errand is still open when the next one comes. */
+async function askAfterALostErrand(subject: Subject<Swim>): Promise<void> {
+  const cluster = await amongPuppets(subject, 5);
+  cluster.crash('m5');
+  await untilAsking(cluster, 2);
+  const older = await ask(cluster, 'm2', 70, 'm5');
+  await expectForwarded(
+    cluster,
+    await ask(cluster, 'm2', 71, 'm4'),
+    `A late request of m2 from the period before had just arrived (#${older.event}), and its target is down`,
+    'Ping for each ping-req, also if an errand of the same asker is open. That errand may never get its ack, and the asker has begun its next probe.',
   );
 }
 

@@ -1,6 +1,6 @@
 import { labTest, type Subject } from '@netsplit/harness';
 import type { Swim } from '../../contract.ts';
-import { periods } from '../group.ts';
+import { isReport, periods } from '../group.ts';
 import {
   amongPuppets,
   deliver,
@@ -31,6 +31,7 @@ export const suspectedTarget = labTest<Swim>({
       heard,
     );
     await forwardTheSuspect(subject);
+    await hearARefutation(subject);
   },
 });
 
@@ -54,5 +55,25 @@ async function forwardTheSuspect(subject: Subject<Swim>): Promise<void> {
     `m1 pinged m3 for m2 (#${ping.event}), and then heard that m4 suspects m3 (#${heard.event}). m3 acked in time, and m1 forwarded no ack`,
     ack,
     'A suspect is a member, so news of a suspicion leaves your errands alone. Forward its ack like any other.',
+  );
+}
+
+/** A member may drop a probe whose target has a new incarnation. If it judges the probe, it must have asked proxies. */
+async function hearARefutation(subject: Subject<Swim>): Promise<void> {
+  const cluster = await amongPuppets(subject, 5);
+  losePings(cluster);
+  const probe = await nextSent(cluster, 'ping');
+  const teller = probe.to === 'm2' ? 'm3' : 'm2';
+  await tell(cluster, [news(probe.to, 'suspect', 0, teller)], teller);
+  const heard = await tell(cluster, [news(probe.to, 'alive', 1)], teller);
+  await cluster.runFor(periods(1.1));
+  const report = cluster
+    .outputs('believes')
+    .find((act) => isReport(act) && act.event > heard.event && act.data.member === probe.to);
+  cluster.expect(
+    report === undefined || sentSince(cluster, probe, 'ping-req').length > 0,
+    `m1 probed ${probe.to} (#${probe.event}), and then heard that it has refuted a suspicion (#${heard.event}). m1 asked no proxy, and suspected ${probe.to} again`,
+    report,
+    'A refutation stops the timer of the suspicion, and not the timer for the ack of your probe. Suspect a member only after your proxies have tried, too.',
   );
 }

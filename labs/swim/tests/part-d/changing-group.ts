@@ -153,6 +153,7 @@ async function welcomeWhileLeaving(subject: Subject<Swim>): Promise<void> {
   );
 }
 
+/** The hello comes first, when m1 knows of no other member. */
 async function answerWhileAsking(subject: Subject<Swim>): Promise<void> {
   const cluster = await amongPuppets(subject, 3);
   cluster.crash('m1');
@@ -160,18 +161,18 @@ async function answerWhileAsking(subject: Subject<Swim>): Promise<void> {
   cluster.restart('m1');
   await nextSent(cluster, 'hello');
   const story = "m1 restarted and has had no 'welcome' yet";
+  const asked = await deliver(cluster, { kind: 'hello', from: 'm3#2', updates: [] });
+  cluster.expect(
+    sentSince(cluster, asked, 'welcome').length > 0,
+    `${story}. It did not answer the 'hello' of m3#2`,
+    asked,
+    "Answer a 'hello' with what you know, also while you ask for the group yourself and know no other member. Otherwise nodes that all restart at once wait for each other for ever.",
+  );
   const pinged = await tell(cluster, []);
   cluster.expect(
     sentSince(cluster, pinged, 'ack').length > 0,
     `${story}. It did not answer a ping of m2`,
     pinged,
     "Answer pings from the start of each life. A member that got your 'hello' probes you, even if its 'welcome' was lost.",
-  );
-  const asked = await deliver(cluster, { kind: 'hello', from: 'm3#2', updates: [] });
-  cluster.expect(
-    sentSince(cluster, asked, 'welcome').length > 0,
-    `${story}. It did not answer the 'hello' of m3#2`,
-    asked,
-    "Answer a 'hello' with what you know, also while you ask for the group yourself. Otherwise nodes that all restart at once wait for each other for ever.",
   );
 }

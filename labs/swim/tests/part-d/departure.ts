@@ -16,6 +16,14 @@ export async function untilLeft(
     if (hasPeer) await tell(cluster, []);
     await cluster.runFor(periods(1));
   }
+  const later = cluster.operations.slice(cluster.operations.indexOf(leave));
+  const join = later.find(({ request }) => request.kind === 'join');
+  cluster.expect(
+    leave.answered || join === undefined,
+    `m1 was asked to leave (${leave.id}), and during its departure to join (${join?.id}). It has not answered the 'leave' within ${mostPeriods} periods`,
+    join,
+    "A 'join' ends the departure. Answer each open 'leave' then, before you take the next name.",
+  );
   cluster.expect(
     leave.answered,
     `m1 was asked to leave (${leave.id}), and has not answered within ${mostPeriods} periods`,

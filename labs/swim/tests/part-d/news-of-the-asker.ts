@@ -43,6 +43,15 @@ async function hearOfItself(subject: Subject<Swim>, state: 'suspect' | 'confirme
     `m1 restarted, and the welcome of ${from} told it ${inWords(update)}. m1 has output no ${state === 'suspect' ? 'greater incarnation' : 'new name'} since`,
     heard,
   );
+  // A new name spreads as the `from` of each message.
+  if (state === 'confirmed') return;
+  const [ack] = sentSince(cluster, await tell(cluster, [], from), 'ack');
+  cluster.expect(
+    sentSince(cluster, heard).some((act) => carries(act, own)),
+    `m1 restarted, and refuted a suspicion that it found in its welcome (#${heard.event}). Its next ack to ${from} does not say ${inWords(own)}`,
+    ack ?? heard,
+    "Spread your refutation, also if the suspicion came in a 'welcome'. The group knows the rest of that 'welcome', but not your answer.",
+  );
 }
 
 async function tellTheAsker(subject: Subject<Swim>, state: 'suspect' | 'confirmed'): Promise<void> {

@@ -122,15 +122,15 @@ async function hearAnOutdatedWelcome(subject: Subject<Swim>): Promise<void> {
 
 async function tellASuspicion(subject: Subject<Swim>): Promise<void> {
   const cluster = await amongPuppets(subject, 4);
-  const suspicion = news('m3', 'suspect');
+  const suspicion = news('m3', 'suspect', 1);
   await tell(cluster, [suspicion]);
   const hello = await deliver(cluster, { kind: 'hello', from: 'm4#2', updates: [] });
   const [answer] = sentSince(cluster, hello, 'welcome');
   cluster.expect(
     carries(answer, suspicion),
-    "m1 suspects m3 and got a 'hello', and no 'welcome' of m1 says that m3 is suspected",
+    `m1 believes ${inWords(suspicion)} and got a 'hello', and no 'welcome' of m1 says so`,
     answer ?? hello,
-    "A 'welcome' tells all that you know. A suspect is in it, as a suspect.",
+    "A 'welcome' tells all that you know. A suspect is in it, as a suspect and with the incarnation that is suspected.",
   );
 }
 

@@ -1,6 +1,6 @@
 import { labTest, type Subject } from '@netsplit/harness';
 import type { Swim } from '../../contract.ts';
-import { spreadRounds } from '../../given.ts';
+import { spreadRounds, type Message } from '../../given.ts';
 import { isReport, periods } from '../group.ts';
 import {
   amongPuppets,
@@ -21,7 +21,7 @@ const SIZE = 18;
 
 export const workingLeaver = labTest<Swim>({
   id: 'D21',
-  title: 'a member does its work for the others until its departure is over',
+  title: 'until a departure is over, the leaver works for the others, and they answer it',
   reading: { work: 'serf-gossip', section: 'Serf-Specific Messages' },
   guide:
     "First make D2 pass. Until you answer the 'leave', only news about yourself is treated differently. Your departure is one more update among your news: keep the others, and pass on what you hear.",
@@ -29,6 +29,7 @@ export const workingLeaver = labTest<Swim>({
     await passOnWhileLeaving(subject);
     await pingWhileLeaving(subject);
     await probeWhileLeaving(subject);
+    await answerALeaver(subject);
   },
 });
 
@@ -79,4 +80,24 @@ async function probeWhileLeaving(subject: Subject<Swim>): Promise<void> {
     report,
     'A probe during your departure is a whole probe. Ask proxies before you suspect its target: your suspicion stays in the group when you are gone.',
   );
+}
+
+/** Here m2 is the one that leaves. Each of its messages says so. */
+async function answerALeaver(subject: Subject<Swim>): Promise<void> {
+  const said = { from: 'm2', number: 70, updates: [news('m2', 'left')] };
+  const messages: readonly Message[] = [
+    { kind: 'ping', ...said },
+    { kind: 'ping-req', ...said, target: 'm3' },
+  ];
+  for (const message of messages) {
+    const cluster = await amongPuppets(subject, 4);
+    const asked = await deliver(cluster, message);
+    await cluster.runFor(50);
+    cluster.expect(
+      sentSince(cluster, asked, 'ack').some(({ to }) => to === 'm2'),
+      `m2 is leaving, and said so in its ${message.kind} (#${asked.event}). m1 sent it no ack, though all members are up`,
+      asked,
+      'Answer a ping and a ping-req also if you believe that their sender has left. It probes until its departure is over, and without your answer it may suspect a member that is up.',
+    );
+  }
 }

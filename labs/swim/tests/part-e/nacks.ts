@@ -17,8 +17,8 @@ import {
 } from '../puppets.ts';
 import { waitAfterNacks } from './ack-after-nacks.ts';
 
-/** The answer of one proxy. A late one has the number of the probe before. */
-type Answer = 'none' | 'ack' | 'nack' | 'late ack' | 'late nack';
+/** The answer of one proxy. A late one has the number of the probe before. A ping is its own probe of m1. */
+type Answer = 'none' | 'ack' | 'nack' | 'late ack' | 'late nack' | 'ping';
 
 const HEALTH =
   'Subtract 1 for a probe that was acked, directly or through a proxy. A proxy is silent if it sent neither ack nor nack with the number of this probe. For a failed probe, the paper adds 1, and 1 more if a proxy is silent; memberlist adds 1 for each silent proxy, or 1 if there was no proxy. Follow one of the two. Add 1 for each suspicion of yourself that you refute.';
@@ -34,8 +34,9 @@ export const nacks = labTest<Swim>({
     for (const delayMs of [0.7 * ACK_WITHIN_MS, 1.1 * ACK_WITHIN_MS])
       await answerAfter(subject, delayMs);
     await nackEachErrand(subject);
+    for (const suspect of ['m2', 'm3']) await nackAmongSuspects(subject, suspect);
     const pace = { ...paceFollowsHealth(await acksShortenThePeriod(subject)), advice: HEALTH };
-    for (const answer of ['none', 'ack', 'nack', 'late ack', 'late nack'] as const) {
+    for (const answer of ['none', 'ack', 'nack', 'late ack', 'late nack', 'ping'] as const) {
       await loseAPing(subject, pace, { size: 3, answer });
     }
     await loseAPing(subject, pace, { size: 4, answer: 'nack' });
@@ -99,6 +100,22 @@ async function nackEachErrand(subject: Subject<Swim>): Promise<void> {
       'Each errand has a wait of its own for its nack. Name that timer by the number of your own ping, not by the asker or the target.',
     );
   }
+}
+
+/** m2 asks m1 to ping m3, and m1 suspects one of the two. */
+async function nackAmongSuspects(subject: Subject<Swim>, suspect: string): Promise<void> {
+  const cluster = await amongPuppets(subject, 4, 'lifeguard');
+  const heard = await tell(cluster, [news(suspect, 'suspect', 0, 'm4')], 'm4');
+  losePings(cluster);
+  const request = { from: 'm2', number: 70, target: 'm3', updates: [] };
+  const asked = await deliver(cluster, { kind: 'ping-req', ...request });
+  await cluster.runFor(400);
+  cluster.expect(
+    sentSince(cluster, asked, 'nack').some(({ to }) => to === 'm2'),
+    `m1 heard that ${suspect} is suspected (#${heard.event}). Then m2 asked it to ping m3, no ack came, and m1 sent no nack`,
+    asked,
+    'A suspect is a member. Send the nack also if you suspect the asker or the target: your silence costs the asker health.',
+  );
 }
 
 /** At the best health, an ack changes nothing. So m1 refutes two suspicions first. */
@@ -218,13 +235,23 @@ async function showTheRule(cluster: Group): Promise<void> {
   await cluster.runFor(periods(3));
 }
 
+/** The scenes with no answer, an ack and a nack have passed before the others run. */
+function adviceOn(answer: Answer): string {
+  if (answer === 'late ack' || answer === 'late nack')
+    return `The proxy sent only a ${answer}, with the number of an earlier probe, so it is still silent. Compare the number before you take a proxy off the silent list. ${HEALTH}`;
+  if (answer === 'ping')
+    return `The proxy sent only a ping of its own, so it is still silent. Only an ack or a nack takes it off the silent list. ${HEALTH}`;
+  return HEALTH;
+}
+
 /** One more probe of m1 gets no direct ack, and all later ones do. The invariant checks the length of each period. */
 async function loseAPing(
   subject: Subject<Swim>,
   pace: Invariant<Swim>,
   { size, answer, isSuspected = false }: { size: number; answer: Answer; isSuspected?: boolean },
 ): Promise<void> {
-  const cluster = await amongPuppets(subject, size, 'lifeguard', [pace]);
+  const advice = adviceOn(answer);
+  const cluster = await amongPuppets(subject, size, 'lifeguard', [{ ...pace, advice }]);
   await showTheRule(cluster);
   const earlier = cluster.need(probesOf(cluster, 'm1').at(-1), 'm1 began no probe');
   losePings(cluster);
@@ -235,7 +262,9 @@ async function loseAPing(
   const message: Message =
     answer === 'ack' || answer === 'late ack'
       ? { kind: 'ack', ...said, member: isLate ? earlier.to : target }
-      : { kind: 'nack', ...said };
+      : answer === 'ping'
+        ? { kind: 'ping', ...said, number: 70 }
+        : { kind: 'nack', ...said };
   if (answer !== 'none') await deliver(cluster, message);
   if (isSuspected) await tell(cluster, [news('m1', 'suspect')]);
   cluster.heal();
