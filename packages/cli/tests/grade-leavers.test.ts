@@ -105,12 +105,30 @@ test('forget leaves the ordinary words that --keep names', async () => {
   await grade('comment', 'bob', 'May I ask? You may have seen what May Ito and May wrote in May.');
   expect(await grade('forget', 's1002')).toContain('--keep');
   expect(await grade('forget', 's1002', '--yes', '--keep', 'you may')).toContain(
-    'No comment or reason would lose a name in “you may”',
+    '--keep “you may” saves no word',
   );
   await grade('forget', 's1002', '--yes', '--keep', 'May I', '--keep', 'You may', '--keep=in May');
   expect(read('reports/grades.jsonl')).toContain(
     'May I ask? You may have seen what [name deleted] Ito and [name deleted] wrote in May.',
   );
+});
+
+test('--keep saves no full name, and a later deletion does not bring the student back', async () => {
+  const { grade, gradeIn, roster, holding } = await classOf(
+    'kept',
+    's1002,May Liddell,,alice',
+    BOB,
+  );
+  await grade('comment', 'bob', 'We met in May, in May Liddell’s room.');
+  await gradeIn('mended', 'report', '--no-similar');
+  expect(await grade('forget', 's1002', '--keep', 'May Liddell')).toContain('saves no word');
+  const said = await grade('forget', 's1002', '--yes', '--keep', 'in May');
+  expect(said).toContain('We met in May, in [name deleted]’s room.');
+  await gradeIn('mended', 'forget', 's1002', '--yes');
+  roster(BOB);
+  await grade('report', '--no-similar');
+  await gradeIn('mended', 'report', '--no-similar');
+  expect([...holding('iddell'), ...holding('s1002')]).toEqual([]);
 });
 
 test('forget deletes the line that the class kept of a student without a hand-in', async () => {

@@ -189,6 +189,14 @@ test('a deletion leaves no score of the student beside the rules of the round', 
   expect(copies()).toContain('alice');
   await grade('first', 'forget', 'alice', '--yes');
   expect(copies()).not.toContain('alice');
+  expect(copies()).toContain('bob');
+});
+
+test('reports in a new folder name a score that has fallen, and leave the kept scores', async () => {
+  const { report, write } = twoRounds('elsewhere');
+  write('rubric.json', rubric(50));
+  expect(await report('second', '--to', 'new-folder')).toContain('bob: 100 → 50');
+  expect(await report('second', '--to', 'newer-folder')).toContain('bob: 100 → 50');
 });
 
 test('an earlier round without kept scores says that none were compared', async () => {

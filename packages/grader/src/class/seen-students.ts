@@ -34,11 +34,24 @@ type Memory = z.infer<typeof memorySchema>;
 
 /** The students of all rosters that a round was used with, the newest lines last. A student whose line has changed appears twice. */
 export async function seenStudents(
-  { database }: ClassStore,
-  { id }: KeptRound,
+  store: ClassStore,
+  round: KeptRound,
 ): Promise<readonly Student[]> {
+  return (await memoryOf(store, round)).seen;
+}
+
+/** Whether a round has forgotten the student with this id. It knows that for as long as the roster has the student. */
+export async function wasForgottenIn(
+  store: ClassStore,
+  round: KeptRound,
+  id: string,
+): Promise<boolean> {
+  return (await memoryOf(store, round)).barred.includes(hashOf(id, round));
+}
+
+async function memoryOf({ database }: ClassStore, { id }: KeptRound): Promise<Memory> {
   const [row] = await database.query('select settings from netsplit.round where id = $1', [id]);
-  return memorySchema.parse(row?.['settings'] ?? {}).seen;
+  return memorySchema.parse(row?.['settings'] ?? {});
 }
 
 /** The same for all rounds of the class, with this round last: a student may have left before it began. */

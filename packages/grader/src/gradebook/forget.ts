@@ -31,7 +31,7 @@ export interface ForgetPlan {
 /**
  * Plans the deletion of one student's data.
  *
- * @param keep passages of comments and reasons that stay as they are
+ * @param keep passages of comments and reasons in which a name of one word stays
  */
 export function forgetPlan(
   student: string,

@@ -7,6 +7,8 @@ import type { Student } from './roster.ts';
 import { commentDataSchema } from './rulings.ts';
 
 const DELETED = '[name deleted]';
+/** Only such a name can be an ordinary word. */
+const ONE_WORD = /^[\p{L}\p{M}]+$/u;
 
 /** A decision whose comment or reason names a student. */
 export interface Mention {
@@ -20,7 +22,7 @@ export interface Mention {
 
 /**
  * @param lines all that is known of one student
- * @param keep passages that stay as they are
+ * @param keep passages in which a name of one word stays
  */
 export function mentionsOf(
   lines: readonly Student[],
@@ -45,8 +47,14 @@ export function mentionsOf(
         if (ownNames(found, () => '') === '') shared.add(found);
         return found;
       });
+    const withoutFullNames = (text: string): string =>
+      allNames(text, (found) => (ONE_WORD.test(found) ? found : withoutNames(found)));
     const without = (text: string): string => {
-      const after = changeOutside(keep, text, withoutNames);
+      const after = changeOutside(
+        keep,
+        keep.length === 0 ? text : withoutFullNames(text),
+        withoutNames,
+      );
       if (after !== text) texts.push(after);
       return after;
     };

@@ -43,9 +43,19 @@ export interface ReportChanges {
 
 /** The lines of a gradebook that a later comparison needs. They have the students' ids, and no other name or text. */
 export function scoresToKeep(book: Gradebook): string {
-  return book.students
-    .map((grade) => `${JSON.stringify(earlierGrade.parse(gradeRecord(grade, book)))}\n`)
-    .join('');
+  return linesOf(book.students.map((grade) => earlierGrade.parse(gradeRecord(grade, book))));
+}
+
+/** The kept scores in a file, without those of a student who has any of these names as the id. Damaged scores give an empty text. */
+export function keptScoresWithout(file: string, names: readonly string[]): string {
+  const gone = new Set(names.map(keyOf));
+  return linesOf(
+    readGrades(file, earlierGrade).filter(({ student }) => !gone.has(keyOf(student.id))),
+  );
+}
+
+function linesOf(grades: readonly EarlierGrade[]): string {
+  return grades.map((grade) => `${JSON.stringify(grade)}\n`).join('');
 }
 
 /**
@@ -89,6 +99,12 @@ export function reportedRound(folder: string): string | undefined {
 
 function causeOf(before: EarlierGrade, grade: StudentGrade, voidTests: number): string | undefined {
   const { student, attempt, attempts, worth } = grade;
+  /** How many more lines of a kind the score has now. */
+  const gained = (kind: string): number =>
+    grade.lines.filter((line) => line.kind === kind).length -
+    before.lines.filter((line) => line.kind === kind).length;
+  const hasCut = grade.lines.some(({ kind, points }) => kind === 'override' && points < 0);
+  if (hasCut && gained('override') > 0) return 'a new override takes points away';
   if (attempts.length < before.attempts.length)
     return `there were ${before.attempts.length} hand-ins, and now there are ${attempts.length}`;
   // The same code may have been handed in twice.
@@ -106,12 +122,9 @@ function causeOf(before: EarlierGrade, grade: StudentGrade, voidTests: number): 
   const { lateDaysUsed = 0 } = student;
   if (lateDaysUsed > before.student.lateDaysUsed && before.lateDays > 0)
     return `the roster's "late days used" was ${before.student.lateDaysUsed}, and is ${lateDaysUsed}: it must count only earlier assignments`;
-  const hasFewer = (kind: string): boolean =>
-    grade.lines.filter((line) => line.kind === kind).length <
-    before.lines.filter((line) => line.kind === kind).length;
-  if (hasFewer('override')) return 'an override no longer holds';
+  if (gained('override') < 0) return 'an override no longer holds';
   // A void test also loses its line if the student passes it now, or if an override sets its points.
-  if (hasFewer('voided') && voidTests === 0) return 'a test is no longer void';
+  if (gained('voided') < 0 && voidTests === 0) return 'a test is no longer void';
   return worth < before.worth
     ? `the round was worth ${pointsText(before.worth)}, and is worth ${pointsText(worth)}`
     : undefined;

@@ -34,6 +34,22 @@ test('a late copy of the same code is not taken for a changed time', async () =>
   ]);
 });
 
+test('a new override is the cause only if it takes points away', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'netsplit-earlier-'));
+  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  const handIns = [handIn('ada', { handedInAt: '2026-10-06T00:00:00Z' })];
+  const graded = { handIns, verdicts: verdicts('hash-of-ada') };
+  await writeReports(folder, book(graded));
+  const late = { kind: 'percent', percentADay: 10 } as const;
+  const whyWith = (points: number) => {
+    const decisions = [decision(1, { kind: 'override', student: 'ada', data: { points } })];
+    const after = book({ ...graded, decisions, rubric: { dueAt: '2026-10-05T00:00:00Z', late } });
+    return changesSinceReports(folder, after).fallen[0]?.why;
+  };
+  expect(whyWith(1)).toBe('6 → 1 (a new override takes points away)');
+  expect(whyWith(5.9)).toContain('the late days were 0');
+});
+
 test.each([
   [{ kind: 'void', test: 'B1' }, 'a test is no longer void'],
   [{ kind: 'override', student: 'ada', data: { points: 6 } }, 'an override no longer holds'],

@@ -1,4 +1,4 @@
-import { existsSync, rmSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { ClassStore, ForgetPlan, KeptRound } from '@netsplit/grader';
 import type { Context } from '../../command.ts';
@@ -7,7 +7,6 @@ import { reportCommand } from './class-command.ts';
 import { ruleFiles, type RulesOptions } from './gradebook.ts';
 import { writeRoundReports } from './report.ts';
 import { replacedTimes } from './round-rules.ts';
-import { scoresFileOf } from './round-scores.ts';
 
 /** Writes a round's files in the results again after a deletion. The reports of another round stay. @returns a sentence for each folder of reports */
 export async function writeOwnFiles(
@@ -20,8 +19,6 @@ export async function writeOwnFiles(
   const out = resolve(context.desk.cwd, options.out);
   const { reportedRound, writeResults } = await import('@netsplit/grader');
   await writeResults(store, round, out);
-  // New reports replace the kept scores, which name the student.
-  const scores = await scoresFileOf(round, options, context);
   const sentences = [];
   for (const anonymous of [false, true]) {
     const folder = join(out, anonymous ? 'anonymous' : 'reports');
@@ -29,7 +26,6 @@ export async function writeOwnFiles(
     const reported = reportedRound(folder) ?? round.round.name;
     const isOwn = reported === round.round.name;
     if (isOwn) await writeRoundReports(store, round, { ...options, anonymous }, context);
-    else if (!anonymous && scores !== undefined) rmSync(scores, { force: true });
     const state = isOwn
       ? 'are written again without the deleted data'
       : `are of round ${reported}, and are not changed`;

@@ -15,6 +15,7 @@ import { otherRoundsOf, planFor } from './forget-plan.ts';
 import { namedStudents, storeNamedStudents } from './named-students.ts';
 import { asInLastReports } from './report.ts';
 import { copiesOf } from './round-rules.ts';
+import { forgetScore } from './round-scores.ts';
 
 interface ForgetOptions extends PlaceOptions, RulesOptions {
   readonly out?: string;
@@ -137,8 +138,8 @@ async function forgetOne(
   const [unused] = plan.unusedKeep ?? [];
   if (unused !== undefined)
     throw new InputError(
-      `No comment or reason would lose a name in “${unused}”.`,
-      'Give --keep whole words, in the letter case of the comment.',
+      `--keep “${unused}” saves no word of a comment or reason.`,
+      'Copy whole words from the text, with their capitals and accents. It keeps one word of a name, never a full name.',
     );
   const whose = plan.student;
   const isListed = listed?.some(({ id }) => id === whose) === true;
@@ -159,18 +160,21 @@ async function forgetOne(
   const { mentions = [] } = plan;
   if (options.yes !== true) {
     sayMentions(mentions, 'would read', terminal);
-    if (mentions.some(({ texts }) => texts.length > 0))
+    if (options.keep === undefined && mentions.some(({ texts }) => texts.length > 0))
       terminal.say(
         'If a deleted word is no name there, keep it with its neighbour: --keep "in May"',
       );
     if (plan.isRemembered) terminal.say('Would delete their line of the roster from the round.');
     return sayPreview(whose, plan, terminal);
   }
-  const { forgetStudent, rememberStudents } = await import('@netsplit/grader');
+  const { forgetStudent, rememberStudents, wasForgottenIn } = await import('@netsplit/grader');
   // Only this round may know the student's names, and the other rounds need them for their own deletion.
-  if (plan.wasListed)
-    for (const other of others) await rememberStudents(store, other, plan.lines ?? []);
+  for (const other of plan.wasListed ? others : []) {
+    if (!(await wasForgottenIn(store, other, whose)))
+      await rememberStudents(store, other, plan.lines ?? []);
+  }
   await storeNamedStudents(store, round, lines, context);
+  await forgetScore(plan, round, options, context);
   const forgotten = await forgetStudent(store, round, plan, options.by);
   const folders = await writeOwnFiles(store, round, { ...options, forgotten: whose }, context);
   sayDeleted(whose, forgotten, options.by, terminal, mentions);

@@ -185,7 +185,7 @@ export async function writeRoundReports(
   const similar = isCompared ? await similarPairs(store, round, named, lab) : undefined;
   const assignment = assignmentOf(options, round.round.name, context);
   const isUsualFolder = !isAnonymous && options.to === undefined;
-  const scores = isUsualFolder ? await scoresFileOf(round, options, context) : undefined;
+  const scores = await scoresFileOf(round, options, context);
   const changes = isAnonymous ? undefined : changesSinceReports(folder, book, scores);
   const written = await writeReports(folder, book, {
     titles: titlesOf(lab),
@@ -195,7 +195,7 @@ export async function writeRoundReports(
     ...(assignment === undefined ? {} : { assignment }),
   });
   if (changes !== undefined) sayReportChanges(changes, round, folder, options, context);
-  if (scores !== undefined) writeWhole(scores, scoresToKeep(book));
+  if (isUsualFolder && scores !== undefined) writeWhole(scores, scoresToKeep(book));
   if (isUsualFolder) {
     rememberOptions(options, round.round.name, context);
     await keepRoundRules(options, store, round, context);

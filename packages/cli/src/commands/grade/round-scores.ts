@@ -1,7 +1,9 @@
 // `reports/` has one round at a time. Each round keeps the scores of its last reports, so that a score that falls is always named.
 
+import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import type { KeptRound } from '@netsplit/grader';
+import { writeWhole } from '@netsplit/course/durable';
+import type { ForgetPlan, KeptRound } from '@netsplit/grader';
 import type { Context } from '../../command.ts';
 import type { RulesOptions } from './gradebook.ts';
 import { copiesOf } from './round-rules.ts';
@@ -14,4 +16,18 @@ export async function scoresFileOf(
 ): Promise<string | undefined> {
   if (out === undefined) return undefined;
   return join(await copiesOf(round, resolve(desk.cwd, out)), 'scores.jsonl');
+}
+
+/** Deletes a student's line from a round's kept scores. */
+export async function forgetScore(
+  { names, handIns }: ForgetPlan,
+  round: KeptRound,
+  options: RulesOptions,
+  context: Context,
+): Promise<void> {
+  const file = await scoresFileOf(round, options, context);
+  if (file === undefined || !existsSync(file)) return;
+  const { keptScoresWithout } = await import('@netsplit/grader');
+  // Without a roster, the name of a hand-in was the student's id.
+  writeWhole(file, keptScoresWithout(file, [...names, ...handIns.map(({ student }) => student)]));
 }
