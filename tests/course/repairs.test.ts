@@ -80,6 +80,21 @@ test('a repair that breaks one of the first examples is not named, whatever thei
   ).toBeUndefined();
 });
 
+test('a repair names the examples that still fail only if they are of its part', async () => {
+  const labDir = join(import.meta.dirname, '../../labs/transactions');
+  const subject = await loadSubject({ labDir, source: { mutant: 'asks-only-once' }, checks });
+  const failing = (await testsOf('transactions')).filter(({ id }) => id === 'A4');
+  const [{ failure } = {}] = await runTests({ tests: failing, subject });
+  if (failure === undefined) throw new Error('A4 passes');
+  const run = () => Promise.reject(new Error('not written yet'));
+  const unwritten = ['A', 'Z'].map((part) =>
+    Object.assign({}, failing[0], { id: `${part}99`, part, run }),
+  );
+  const tests = [...unwritten, ...failing];
+  const found = await findRepair({ code: subject.code, tests, failure, seed: 1 });
+  expect(found?.stillFailing).toEqual(['A99']);
+});
+
 test('a repair must pass five times as many cases as the property needed to fail', async () => {
   const labDir = join(import.meta.dirname, '../../labs/first-contact');
   const source = { mutant: 'any-answer-ends-all-retries' };
