@@ -113,6 +113,16 @@ test('forget leaves the ordinary words that --keep names', async () => {
   );
 });
 
+test('forget deletes nothing if --keep is empty, or comes with --whole-round', async () => {
+  const { grade } = await classOf('refused', ALICE, BOB);
+  await grade('comment', 'bob', 'Ask Alice, - or not.');
+  expect(await grade('forget', 's1002', '--keep', '', '--yes')).toContain('saves no word');
+  expect(await grade('forget', '--whole-round', '--keep', 'Ask Alice', '--yes')).toContain(
+    '--keep is for one student',
+  );
+  expect(await grade('forget', 's1002')).toContain('Would delete 1 hand-in');
+});
+
 test('--keep saves no full name, and a later deletion does not bring the student back', async () => {
   const { grade, gradeIn, roster, holding } = await classOf(
     'kept',

@@ -67,6 +67,9 @@ async function forget(
   if ((student === undefined) === (given.wholeRound !== true)) {
     throw new UsageError('Name a student, or say --whole-round.');
   }
+  if (student === undefined && given.keep !== undefined) {
+    throw new UsageError('--keep is for one student: --whole-round deletes all comments.');
+  }
   const signed = { ...given, by: given.by ?? userInfo().username };
   await withRound(signed, context, async (store, round, options) =>
     student === undefined
