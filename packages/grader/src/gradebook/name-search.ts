@@ -67,7 +67,6 @@ export function changeOutside(
   const spellings = passages
     .flatMap((passage) => [passage.normalize('NFC'), passage.normalize('NFD')])
     .map((passage) => escaped(passage.trim()).replace(/\s+/g, String.raw`\s+`))
-    .filter((spelling) => spelling !== '')
     .toSorted((one, other) => other.length - one.length);
   if (spellings.length === 0) return change(text);
   // The passages get the odd places.
