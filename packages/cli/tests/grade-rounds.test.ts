@@ -192,6 +192,13 @@ test('a deletion leaves no score of the student beside the rules of the round', 
   expect(copies()).toContain('bob');
 });
 
+test('a deletion leaves no score of the student in a damaged file', async () => {
+  const { grade, write, path } = twoRounds('damaged');
+  write('rounds/first/scores.jsonl', '{"student":{"id":"alice"');
+  await grade('first', 'forget', 'alice', '--yes');
+  expect(readFileSync(path('rounds/first/scores.jsonl'), 'utf8')).toBe('');
+});
+
 test('reports in a new folder name a score that has fallen, and leave the kept scores', async () => {
   const { report, write } = twoRounds('elsewhere');
   write('rubric.json', rubric(50));

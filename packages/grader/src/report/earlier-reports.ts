@@ -46,7 +46,10 @@ export function scoresToKeep(book: Gradebook): string {
   return linesOf(book.students.map((grade) => earlierGrade.parse(gradeRecord(grade, book))));
 }
 
-/** The kept scores in a file, without those of a student who has any of these names as the id. Damaged scores give an empty text. */
+/**
+ * The kept scores in a file, without the line whose id is one of these names. A damaged file gives an empty text, because any
+ * part of it may name the student. The next reports write the file again.
+ */
 export function keptScoresWithout(file: string, names: readonly string[]): string {
   const gone = new Set(names.map(keyOf));
   return linesOf(

@@ -1,4 +1,4 @@
-// `reports/` has one round at a time. Each round keeps the scores of its last reports, so that a score that falls is always named.
+// `reports/` has one round at a time. Each round keeps the scores of its last reports, to compare its next reports with.
 
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
