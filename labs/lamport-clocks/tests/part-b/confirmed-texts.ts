@@ -45,7 +45,7 @@ export async function expectNoRetryAfterALostReply(cluster: Cluster<FifoLinks>):
   }
   await cluster.runFor(REST_MS);
   const delivery = cluster.outputs('delivered')[1];
-  // What a timer of the receiver sends need not be about this text, so only a reply of the same event counts.
+  // Only a reply from the event of the delivery counts: a message from the receiver's timer may be about another text.
   const reply = cluster.delivered(({ sentBy }) => sentBy === delivery?.event).at(-1);
   if (reply === undefined) return;
   const retry = attemptsFor(cluster, 'p1', 'p2', 'second text').find(

@@ -15,7 +15,7 @@ const FIND_THE_CONDITION =
 
 interface Omission {
   readonly vote: Said;
-  /** What came of the vote, as a sentence. */
+  /** The result of the vote, as a sentence. */
   readonly words: string;
   readonly advice: string;
 }

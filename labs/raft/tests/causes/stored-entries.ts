@@ -190,7 +190,7 @@ function repeatsIn(accepted: readonly Accepted[]): Repeat[] {
   });
 }
 
-/** What an act says about the log of its server. */
+/** The entries of its server's log that an act shows. */
 function shownIn(act: RaftAct): readonly Placed[] {
   if (act.kind === 'output' && act.output === 'applied') {
     const { index, term, command } = act.data;
