@@ -1,18 +1,35 @@
 // Part C: the master waits for the end of a lease, also if it looks just before that.
 
 import { labTest, type Subject } from '@netsplit/harness';
+import type { NodeId } from '@netsplit/simulator';
 import type { PrimaryBackup } from '../../contract.ts';
 import { DEAD_AFTER_MS, MASTER, PING_EVERY_MS, ROUND_TRIP_MS } from '../../given.ts';
 import { chainRules as invariants } from '../chain-rules.ts';
 import { chainOf, reachChain } from '../chain.ts';
 import { done, get, put } from '../clients.ts';
-import { cutOff } from '../service.ts';
+import { cutOff, type Service } from '../service.ts';
 
 /** A new chain, a write and a read fit into one millisecond. */
 const MESSAGE_MS = 0.125;
 
 /** The tail pings this long after the timers of the other nodes. So its lease ends just after one of them fires. */
 const SHIFT_MS = 2;
+
+/** Cuts the tail off with c1. When the master has replaced the tail, c2 writes 'new', and c1 asks the old tail. */
+async function readAtReplacedTail(cluster: Service, tail: NodeId) {
+  cutOff(cluster, tail, 'c1');
+  await reachChain(cluster, ['s1'], `${MASTER} hears nothing from ${tail}`);
+  const ping = cluster.delivered(({ from, node }) => from === tail && node === MASTER).at(-1);
+  const silentMs = Math.round(cluster.nowMs - (ping?.atMs ?? 0));
+  await done(cluster, 'c2', put('x', 'new'));
+  const read = cluster.request('c1', get('x'));
+  await cluster.runFor(PING_EVERY_MS);
+  return {
+    read,
+    story: `${MASTER} replaced ${tail} ${silentMs} ms after its last ping arrived (#${ping?.event}), and x holds 'new'. But ${tail} still counts on its lease`,
+    isEarly: silentMs < DEAD_AFTER_MS,
+  };
+}
 
 /** The tail s3 hears late of a new chain. Its lease is from a ping that it sent before that. */
 async function pingWithAnOldChain(subject: Subject<PrimaryBackup>): Promise<void> {
@@ -25,18 +42,12 @@ async function pingWithAnOldChain(subject: Subject<PrimaryBackup>): Promise<void
   cluster.heal();
   cluster.cutOneWay('s3', MASTER);
   await cluster.runFor(ROUND_TRIP_MS);
-  cutOff(cluster, 's3', 'c1');
-  await reachChain(cluster, ['s1'], `${MASTER} hears nothing from s3`);
-  const ping = cluster.delivered(({ from, node }) => from === 's3' && node === MASTER).at(-1);
-  const silentMs = Math.round(cluster.nowMs - (ping?.atMs ?? 0));
-  await done(cluster, 'c2', put('x', 'new'));
-  const read = cluster.request('c1', get('x'));
-  await cluster.runFor(PING_EVERY_MS);
+  const { read, story, isEarly } = await readAtReplacedTail(cluster, 's3');
   cluster.expect(
     read.response?.result !== 'old',
-    `${MASTER} replaced s3 ${silentMs} ms after its last ping arrived (#${ping?.event}), and x holds 'new'. But s3 still counts on its lease, and c1 reads 'old' there`,
+    `${story}, and c1 reads 'old' there`,
     read,
-    silentMs < DEAD_AFTER_MS
+    isEarly
       ? 'The master waits for DEAD_AFTER_MS after each ping whose answer gives a lease, also if that ping names an old chain.'
       : 'A lease ends DEAD_AFTER_MS after the tail sent the ping, however late the answer comes.',
   );
@@ -70,18 +81,12 @@ async function pingJustBeforeATick(subject: Subject<PrimaryBackup>): Promise<voi
   const atMs = (Math.ceil(cluster.nowMs / PING_EVERY_MS) + 1) * PING_EVERY_MS - SHIFT_MS;
   cluster.inject({ kind: 'pause', node: 's2', atMs, forMs: PING_EVERY_MS });
   await cluster.runFor(atMs + PING_EVERY_MS + SHIFT_MS / 2 - cluster.nowMs);
-  cutOff(cluster, 's2', 'c1');
-  await reachChain(cluster, ['s1'], `${MASTER} hears nothing from s2`);
-  const ping = cluster.delivered(({ from, node }) => from === 's2' && node === MASTER).at(-1);
-  const silentMs = Math.round(cluster.nowMs - (ping?.atMs ?? 0));
-  await done(cluster, 'c2', put('x', 'new'));
-  const read = cluster.request('c1', get('x'));
-  await cluster.runFor(PING_EVERY_MS);
+  const { read, story, isEarly } = await readAtReplacedTail(cluster, 's2');
   cluster.expect(
     read.response?.result !== 'old',
-    `${MASTER} replaced s2 ${silentMs} ms after its last ping arrived (#${ping?.event}), and x holds 'new'. But s2 still counts on its lease, and c1 reads 'old' there`,
+    `${story}, and c1 reads 'old' there`,
     read,
-    silentMs < DEAD_AFTER_MS
+    isEarly
       ? undefined
       : 'The master has waited long enough, so the lease is too long. It ends DEAD_AFTER_MS after the tail sent the ping. Add nothing for the way of a message or for the timer of the master: both may take almost no time.',
   );
@@ -100,18 +105,12 @@ export const wholeLease = labTest<PrimaryBackup>({
     const tickMs = (Math.ceil(cluster.nowMs / PING_EVERY_MS) + 1) * PING_EVERY_MS;
     cluster.inject({ kind: 'pause', node: 's2', atMs: tickMs - SHIFT_MS, forMs: 2 * SHIFT_MS });
     await cluster.runFor(4 * PING_EVERY_MS);
-    cutOff(cluster, 's2', 'c1');
-    await reachChain(cluster, ['s1'], `${MASTER} hears nothing from s2`);
-    const ping = cluster.delivered(({ from, node }) => from === 's2' && node === MASTER).at(-1);
-    const silentMs = Math.round(cluster.nowMs - (ping?.atMs ?? 0));
-    await done(cluster, 'c2', put('x', 'new'));
-    const read = cluster.request('c1', get('x'));
-    await cluster.runFor(PING_EVERY_MS);
+    const { read, story, isEarly } = await readAtReplacedTail(cluster, 's2');
     cluster.expect(
       !read.answered,
-      `${MASTER} replaced s2 ${silentMs} ms after its last ping arrived (#${ping?.event}), and x holds 'new'. But s2 still counts on its lease, and c1 reads '${read.response?.result ?? ''}' there`,
+      `${story}, and c1 reads '${read.response?.result ?? ''}' there`,
       read,
-      silentMs < DEAD_AFTER_MS
+      isEarly
         ? undefined
         : 'The master has waited long enough, so the lease is too long. It ends DEAD_AFTER_MS after the tail sent the ping that the master answered. At each read, compare this.now() with that time.',
     );
