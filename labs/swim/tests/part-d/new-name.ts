@@ -12,6 +12,7 @@ import {
   expectBelief,
   inWords,
   news,
+  numberOf,
   sentSince,
   tell,
 } from '../puppets.ts';
@@ -86,5 +87,26 @@ export async function spreadUnderANewName(subject: Subject<Swim>): Promise<void>
     `m1 heard ${inWords(before)} (#${told.event}), and then that it is confirmed itself (#${heard.event}). It passed the news of m5 on only ${howOften(length)}, and its ack to m4 lacks it`,
     ack ?? heard,
     'Keep your news of the others when you take a new name. You may be the only member that still passes it on.',
+  );
+}
+
+/** The ack for an errand of the old name comes when errands of the new name are open. Their target is down. */
+export async function forwardUnderANewName(subject: Subject<Swim>): Promise<void> {
+  const cluster = await amongPuppets(subject, 4);
+  cluster.crash('m4');
+  const { nowMs: atMs } = cluster;
+  cluster.inject({ kind: 'link', atMs, from: 'm3', to: 'm1', delayMs: 100, forMs: 50 });
+  const ask = (number: number, target: string) =>
+    deliver(cluster, { kind: 'ping-req', from: 'm2', number, target, updates: [] });
+  const first = await ask(70, 'm3');
+  const heard = await tell(cluster, [news('m1', 'confirmed')]);
+  for (const number of [71, 72, 73, 74]) await ask(number, 'm4');
+  await cluster.runFor(150);
+  const wrong = sentSince(cluster, heard, 'ack').find((act) => numberOf(act) > 70);
+  cluster.expect(
+    wrong === undefined,
+    `m1 pinged m3 for m2 (#${first.event}), and then took a new name (#${heard.event}). Then m2 asked it to ping m4, which is down. m1 forwarded the ack of m3 as the answer to that`,
+    wrong,
+    'Go on counting your pings under a new name. If the numbers begin anew, an ack that is under way answers another ping.',
   );
 }

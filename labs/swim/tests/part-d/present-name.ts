@@ -15,7 +15,12 @@ import {
 } from '../puppets.ts';
 import { returnEarly } from './early-return.ts';
 import { spreadInALaterLife } from './later-counts.ts';
-import { askUnderANewName, spreadUnderANewName, suspectUnderANewName } from './new-name.ts';
+import {
+  askUnderANewName,
+  forwardUnderANewName,
+  spreadUnderANewName,
+  suspectUnderANewName,
+} from './new-name.ts';
 
 const NAME = 'm1#2';
 
@@ -66,6 +71,7 @@ export const presentName = labTest<Swim>({
     await suspectUnderANewName(subject);
     await askUnderANewName(subject);
     await spreadUnderANewName(subject);
+    await forwardUnderANewName(subject);
     await returnEarly(subject);
   },
 });

@@ -4,6 +4,7 @@ import { RECONTACT_PERIODS } from '../../given.ts';
 import { names, periods } from '../group.ts';
 import { amongPuppets, news, sentSince, tell } from '../puppets.ts';
 import { howOften } from '../how-often.ts';
+import { askProxiesAfterAContact } from './answered-contact.ts';
 import { longAmongPuppets } from './long-run.ts';
 
 const FAILED = ['m3', 'm4'];
@@ -37,6 +38,7 @@ export const recontact = labTest<Swim>({
     );
     await keepTheRate(subject);
     await contactOftenEnough(subject);
+    await askProxiesAfterAContact(subject);
   },
 });
 

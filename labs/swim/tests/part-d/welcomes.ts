@@ -3,6 +3,7 @@ import type { NodeId } from '@netsplit/simulator';
 import type { Swim } from '../../contract.ts';
 import { identity, spreadRounds, type Update } from '../../given.ts';
 import { untilLeft } from './departure.ts';
+import { welcomeToALargeGroup } from './large-welcome.ts';
 import { keepTurnsAmidWelcomes } from './late-welcomes.ts';
 import { periods, type Group, type GroupAct } from '../group.ts';
 import {
@@ -36,6 +37,7 @@ export const welcomes = labTest<Swim>({
       await suspectBeforeAWelcome(subject, sender, ['m2']);
     }
     await keepTurnsAmidWelcomes(subject);
+    await welcomeToALargeGroup(subject);
   },
 });
 

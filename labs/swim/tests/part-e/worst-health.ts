@@ -1,13 +1,13 @@
 import { labTest } from '@netsplit/harness';
 import type { Swim } from '../../contract.ts';
-import { beliefs, isReport, periods } from '../group.ts';
-import { amongPuppets, losePings, news, nextSent, tell } from '../puppets.ts';
-
-const WORST_HEALTH = 8;
+import { isReport, periods } from '../group.ts';
+import { amongPuppets, losePings, nextSent } from '../puppets.ts';
+import { askWhileUnwell } from './asking-unwell.ts';
+import { ruinHealth, WORST_HEALTH } from './ruined-health.ts';
 
 export const worstHealth = labTest<Swim>({
   id: 'E14',
-  title: 'a failed probe makes a suspect at the worst health, too',
+  title: 'at the worst health, a member still suspects others and does all its work',
   reading: { work: 'dadgar-2018', section: 'IV-A, Local Health Aware Probe' },
   guide:
     'First make E2 and E4 pass. Your health changes how long a probe lasts, and never its verdict. Suspect the target of each failed probe: otherwise a crash stays unnoticed among members that are all unwell.',
@@ -16,10 +16,7 @@ export const worstHealth = labTest<Swim>({
     // No ack may make the health better after the refutations. So they come during a probe that fails.
     losePings(cluster);
     const during = await nextSent(cluster, 'ping');
-    for (let count = 0; count <= WORST_HEALTH; count++) {
-      const { incarnation } = beliefs(cluster).of('m1', 'm1') ?? news('m1', 'alive');
-      await tell(cluster, [{ ...news('m1', 'suspect'), incarnation }]);
-    }
+    await ruinHealth(cluster, 'm1');
     const after = await nextSent(cluster, 'ping');
     const longest = WORST_HEALTH + 1;
     await cluster.runFor(periods(longest) + 50);
@@ -30,5 +27,6 @@ export const worstHealth = labTest<Swim>({
         probe,
       );
     }
+    await askWhileUnwell(subject);
   },
 });
