@@ -40,6 +40,12 @@ const CASES: readonly Case[] = [
     advice:
       'Your answers are right for plain keys. Use the key as it is: its capitals, signs and spaces count, also at its ends.',
   },
+  {
+    names: PLAIN_NAMES,
+    keys: PLAIN_KEYS.map((key) => `${key} caf\u00e9 cafe\u0301`),
+    advice:
+      'Your answers are right for plain keys. This key spells é in two ways: as one character, and as e with an accent behind it. Hash the key as it is: normalize() changes its bytes, and so its place.',
+  },
 ];
 
 type Scheme = (membership: Membership, keys: readonly string[]) => readonly unknown[];

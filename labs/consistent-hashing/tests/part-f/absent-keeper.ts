@@ -9,6 +9,7 @@ import { allIn, answered, EVENTUALLY_MS, get, keepersOf, kept, put } from '../st
 import { stored, storeOf } from '../store.ts';
 import { keyWhoseWalk } from '../walks.ts';
 import { retryBehindAWaitingWrite } from './later-request.ts';
+import { handOverPastAnAbsentKeeper } from './other-new-keeper.ts';
 import { completeAQuorumByAJoin } from './returning-keeper.ts';
 
 export const aRetryReachesAnyQuorum = labTest<ConsistentHashing>({
@@ -70,6 +71,7 @@ export const aMajorityEndsNoHandover = labTest<ConsistentHashing>({
     await allowForBackoff(store, () => leave.answered);
     await answered(store, leave);
     await makeRoomForAnAbsentKeeper(subject);
+    await handOverPastAnAbsentKeeper(subject);
   },
 });
 
