@@ -215,6 +215,12 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
     /was leaving .* sent no nack/,
     ['lifeguard.ts', 'if (errand !== undefined)', 'if (errand !== undefined && !this.isLeaving)'],
   ],
+  [
+    'a member that takes m10 for one of its own lives',
+    'D16',
+    /'m10' begins with 'm1'/,
+    ['believer.ts', 'if (node === this.id)', 'if (update.member.startsWith(this.id))'],
+  ],
 ];
 
 it.for(MISTAKES)(

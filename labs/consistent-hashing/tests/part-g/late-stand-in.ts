@@ -15,7 +15,7 @@ export const aLateStandInCountsOnce = labTest<ConsistentHashing>({
   reading: { work: 'decandia-2007', section: '4.6 Handling Failures: Hinted Handoff' },
   guide:
     'First make G3 pass. While a stand-in is silent, retries may ask it for one keeper and then for another. Later it answers both questions. ' +
-    'Count the different members that have answered, not the keepers for which they answered.',
+    'Count the different members that have answered, not the keepers for which they answered. And wait for the whole `w` or `r`, however long that takes.',
   run: async (subject) => {
     // With two stand-ins for two silent keepers, retries might always pair them alike. So there are three.
     const store = await storeOf(subject, { nodes: 6, copies: COPIES });

@@ -26,6 +26,7 @@ export const hearsayOfLives = labTest<Swim>({
     'Ask the function of D1 about each update that you hear, also about a member that failed or left. If it overrides, keep it, output it and pass it on.',
   run: async (subject) => {
     await followTheLives(subject);
+    await hearOfALongerName(subject);
     await hearTheFailed(subject);
     await tellTheFailed(subject);
     for (const kind of ['ping', 'ping-req', 'ack', 'hello'] as const) await meet(subject, kind);
@@ -70,6 +71,18 @@ async function followTheLives(subject: Subject<Swim>): Promise<void> {
       ack ?? heard,
     );
   }
+}
+
+async function hearOfALongerName(subject: Subject<Swim>): Promise<void> {
+  const cluster = await amongPuppets(subject, 10);
+  const update = news('m10', 'confirmed');
+  expectBelief(
+    cluster,
+    update,
+    `m1 heard ${inWords(update)}`,
+    await tell(cluster, [update]),
+    "The same news of m3 has passed. To see whether an update is about your own node, compare nodeOf(member) with this.id as a whole: 'm10' begins with 'm1'.",
+  );
 }
 
 /** After a partition, each side hears of its own failure only from members that it takes for failed. */
