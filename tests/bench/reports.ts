@@ -4,6 +4,7 @@
 //   npm run bench:reports                    every fifth mutant of all labs
 //   npm run bench:reports -- raft --every 1  all mutants of one lab
 //   npm run bench:reports -- --missed        also each step that a report lacks
+//   npm run bench:reports -- --properties    the shrunk cases of properties, in place of examples
 
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -14,6 +15,7 @@ import {
   type LabTest,
   listMutants,
   loadSubject,
+  readFailureTable,
   readMutant,
   replay,
   reportFailure,
@@ -83,7 +85,8 @@ async function judge(
   mutant: Subject,
   reference: Subject,
 ): Promise<Judged | undefined> {
-  const failure = await test.run(mutant, { seed: SEED, runs: 1 }).catch((error: unknown) => error);
+  const runs = test.kind === 'example' ? 1 : 100;
+  const failure = await test.run(mutant, { seed: SEED, runs }).catch((error: unknown) => error);
   if (!(failure instanceof LabFailure) || failure.violation.kind === 'runaway') return undefined;
   let text = '';
   const onTrace = (recorded: string): void => void (text = recorded);
@@ -106,7 +109,11 @@ async function judge(
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
-  options: { every: { type: 'string', default: '5' }, missed: { type: 'boolean' } },
+  options: {
+    every: { type: 'string', default: '5' },
+    missed: { type: 'boolean' },
+    properties: { type: 'boolean' },
+  },
 });
 
 async function judgeLab(lab: string): Promise<readonly Judged[]> {
@@ -117,10 +124,15 @@ async function judgeLab(lab: string): Promise<readonly Judged[]> {
   const checks = new Map();
   const reference = await loadSubject({ labDir, source: 'solution', checks });
   const mutants = (await listMutants(labDir)).filter((_, at) => at % Number(values.every) === 0);
+  const recorded = await readFailureTable(labDir);
   const all: Judged[] = [];
   for (const mutant of mutants) {
     const { caughtBy } = await readMutant(labDir, mutant);
-    const test = tests.find(({ id, kind }) => kind === 'example' && caughtBy.includes(id));
+    const test = tests.find(({ id, kind }) =>
+      values.properties === true
+        ? kind === 'property' && recorded?.mutants[mutant]?.fails[id] !== undefined
+        : kind === 'example' && caughtBy.includes(id),
+    );
     if (test === undefined) continue;
     const subject = await loadSubject({ labDir, source: { mutant }, checks });
     const judged = await judge(test, subject, reference);

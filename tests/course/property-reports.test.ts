@@ -96,3 +96,14 @@ it.each([
   const { events } = await reportOf(lab, mutant, id);
   expect(events.map(({ sentence }) => sentence).join('\n')).toContain(step);
 });
+
+it('shows an event that the sentence cites, also after the last event of the idle node', async () => {
+  const { violation, events } = await reportOf('crdts', 'a-state-is-sent-once', 'A10');
+  const cited = violation.sentence.match(/the update of c\d in #(\d+)/)?.[1];
+  expect(events.map(({ n }) => n)).toContain(Number(cited));
+});
+
+it('shows the changes of the few requests that shrinking has left', async () => {
+  const { text } = await reportOf('crdts', 'decrement-lowers-the-entry', 'A10');
+  expect(text).toMatch(/c2 was asked count\(by -1\) as r\d: state\.up\.c2 = -1/);
+});

@@ -106,7 +106,9 @@ export function storyOf(
     ]),
   ]
     .toSorted((one, other) => one.n - other.n)
-    .filter(({ n }) => n < end && !story.events.some((one) => one.n === n));
+    // The story of an idle node ends at its last event. The sentence may cite a later one.
+    .filter((event) => event.n < end || named.includes(event))
+    .filter(({ n }) => !story.events.some((one) => one.n === n));
   const chosen = [...story.events, ...added.map((event) => toldEvent(event, trace))].filter(isTold);
   const all = chosen.filter(({ n }) => !isToldByStart(trace.eventAt(n), chosen, trace));
   const marked = new Set([story.at ?? violation.event, ...named.map(({ n }) => n)]);

@@ -8,6 +8,8 @@ import { isBeside } from '../events/question.ts';
 
 /** A search leaves out needless steps, so a run of at most this many is shown in full. */
 const SHORT_RUN = 14;
+/** Shrinking leaves out needless requests, so at most this many are all shown. */
+const FEW_REQUESTS = 3;
 
 /** The events to add to those that a story shows. */
 export function sideStepsOf(
@@ -25,9 +27,11 @@ export function sideStepsOf(
   // A node that answers a request may only pass on what the sender of its message has computed.
   const passesOn = end.kind === 'message' && end.effects.some((effect) => effect.do === 'respond');
   const sender = shown.filter(({ n }) => passesOn && n === end.cause[0]);
-  return [end, ...sender].flatMap(
+  const earlier = [end, ...sender].flatMap(
     (event) => earlierDeliveryOf(event, trace) ?? lastChangeOfEntries(event, steps) ?? [],
   );
+  const requests = steps.filter((event) => event.kind === 'request');
+  return requests.length <= FEW_REQUESTS ? [...earlier, ...requests] : earlier;
 }
 
 /** The last earlier event in the life of a node that changed one of the same entries. A plain field, such as a clock, changes too often. */
