@@ -224,3 +224,63 @@ test('forget says how to delete the work of a group whose members have all left'
   );
   expect(await grade('forget', 'alice', '--yes')).toMatch(/Deleted of \S+: 1 hand-in/);
 });
+
+test('a student who joins does not get the score of a namesake who has left', async () => {
+  const { roster, write, grade, read } = await classOf('successor', 's1002,Alice,,', BOB);
+  roster('s1009,Alice,,', BOB);
+  expect(await grade('report')).toContain(
+    'alice may be of s1002 (Alice), who has left the roster, or of s1009.',
+  );
+  expect(read('reports/canvas.csv')).not.toContain('s1009');
+  expect(await grade('forget', 's1002', '--yes')).toContain('alice may also be the work of s1009');
+  write('whose.csv', 'name,student\nalice,nobody\n');
+  expect(await grade('forget', 's1002', '--yes')).toContain('Deleted of s1002: 1 hand-in');
+  expect(await grade('report')).toContain('1 of 2 students have a hand-in');
+});
+
+test('forget leaves no waiting file to a namesake on the roster', async () => {
+  const { write, grade } = await classOf('twins', 's1002,Alice,,', 's1009,Alice,,', BOB);
+  expect(await grade('forget', 's1002', '--yes')).toContain('alice may also be the work of s1009');
+  write('whose.csv', 'name,student\nalice,s1009\n');
+  expect(await grade('forget', 's1002', '--yes')).toContain('Deleted of s1002: 0 hand-ins');
+});
+
+test('a roster with other ids for the same names makes no file wait', async () => {
+  const { roster, grade } = await classOf('exported', 's1002,Alice,,', 's1003,Bob,,');
+  roster('7,Alice,,', '8,Bob,,');
+  expect(await grade('report')).toContain('2 of 2 students have a hand-in');
+});
+
+test('forget keeps the work of a group that the roster has dissolved', async () => {
+  const { roster, write, grade } = await classOf('dissolved', `${ALICE},g`, BOB, `${CEM},g`);
+  roster(ALICE, BOB, CEM);
+  expect(await grade('forget', 's1002')).toContain('alice may also be the work of s1004');
+  roster(BOB, CEM);
+  expect(await grade('report')).toContain('To keep it for the group g, write s1004');
+  expect(await grade('forget', 's1002', '--yes')).toContain('alice may also be the work of s1004');
+  write('whose.csv', 'name,student\nalice,s1004\n');
+  expect(await grade('forget', 's1002', '--yes')).toContain('Deleted of s1002: 0 hand-ins');
+  expect(await grade('report')).toContain('2 of 2 students have a hand-in');
+});
+
+test('a student with a new name and login keeps the decisions, and forget deletes both names', async () => {
+  const { write, grade, gradeIn, read, holding } = await classOf('renamed', BOB);
+  await gradeIn('mended', 'forget', '--whole-round', '--yes');
+  const canvas = (line: string) =>
+    write('roster.csv', `Student,ID,SIS User ID,SIS Login ID,GitHub\n${line}\n`);
+  canvas('"Liddell, Alice",109,001009,aliddell,alice');
+  await grade('override', 'aliddell', '0.5', '--why', 'copied');
+  canvas('"Hargreaves, Alice",109,001009,ahargreaves,alice');
+  expect(await grade('report')).not.toContain('has no effect');
+  expect(read('reports/canvas.csv')).toMatch(/ahargreaves.*,0\.5/);
+  expect(await grade('forget', 'ahargreaves', '--yes')).toMatch(/1 hand-in.* 1 decision/);
+  expect(holding('iddell')).toEqual([]);
+});
+
+test('students without a number are not taken for one person', async () => {
+  const { write, grade } = await classOf('unnumbered', BOB);
+  write('roster.csv', 'student,name,sis id\nalice,Alice Liddell,N/A\nbob,Bob Marsh,N/A\n');
+  await grade('override', 'alice', '0', '--why', 'copied');
+  write('roster.csv', 'student,name,sis id\nbob,Bob Marsh,N/A\n');
+  expect(await grade('report')).toContain('Decision 1 has no effect');
+});

@@ -222,3 +222,25 @@ test('a round that is worth less has no fallen scores for that reason', async ()
   expect(said).toContain('So no score is compared');
   expect(said).not.toContain('lower than');
 });
+
+test('an earlier round keeps its groups when the roster gets new ones', async () => {
+  cpSync(join(dir, 'one'), join(dir, 'groups'), { recursive: true });
+  const { write, report, grade, path } = results('groups');
+  const pointsOf = (id: string) =>
+    new RegExp(`"id":"${id}".*?"points":([\\d.]+)`).exec(
+      readFileSync(path('reports/grades.jsonl'), 'utf8'),
+    )?.[1];
+  write('roster.csv', 'student,group\nalice,red\ncem,red\nbob,\n');
+  await report('first');
+  const shared = pointsOf('alice');
+  await beginSecond('groups');
+  write('roster.csv', 'student,group\nalice,\ncem,blue\nbob,blue\nnina,blue\n');
+  await report('second');
+  expect(await report('first')).toContain(
+    'Round first keeps its own groups. roster.csv has other groups for alice, cem, bob, nina',
+  );
+  expect([pointsOf('cem'), pointsOf('nina')]).toEqual([shared, '0']);
+  expect(await grade('first', 'forget', 'alice')).toContain('Would delete 0 hand-ins');
+  await report('first', '--roster', path('roster.csv'));
+  expect(pointsOf('cem')).toBe(pointsOf('bob'));
+});

@@ -4,6 +4,7 @@
 import { createHmac } from 'node:crypto';
 import * as z from 'zod';
 import type { Student } from '../gradebook/roster.ts';
+import { PersonIndex } from '../gradebook/same-person.ts';
 import type { Sql } from './sql.ts';
 import type { ClassStore, KeptRound } from './store.ts';
 
@@ -75,6 +76,30 @@ export async function rememberRoster(
       barred: barred.filter((hash) => hashes.includes(hash)),
     })),
   );
+}
+
+/**
+ * Returns a function that gives a roster's students the groups that they last had in a round. A student who joined later has
+ * none. A round that knows none of the students changes nothing.
+ */
+export async function groupsOfRound(
+  store: ClassStore,
+  round: KeptRound,
+): Promise<(roster: readonly Student[]) => readonly Student[]> {
+  const { seen, barred } = await memoryOf(store, round);
+  const lines = new PersonIndex(seen);
+  const places = new Map<Student, number>(seen.map((line, at) => [line, at]));
+  const regrouped = ({ group: _today, ...student }: Student): Student => {
+    const newest = Math.max(...lines.linesOf(student).map((line) => places.get(line) ?? 0));
+    const { group } = seen[newest] ?? {};
+    return group === undefined ? student : { ...student, group };
+  };
+  return (roster) => {
+    const isKnown = roster.some((student) => lines.linesOf(student).length > 0);
+    return roster.map((student) =>
+      isKnown && !barred.includes(hashOf(student.id, round)) ? regrouped(student) : student,
+    );
+  };
 }
 
 /** Keeps some lines of another round's roster in this round, too. */

@@ -29,10 +29,13 @@ export interface Unclaimed {
 /**
  * Matches hand-ins with students: by `belongsTo`, which a person has set, else by the platform's data (number, email, login, name).
  * Letter case does not matter. If two students share a name, it matches neither.
+ *
+ * @param seen the lines of the round's earlier rosters: a namesake may have left
  */
 export function attribute(
   handIns: readonly HandIn[],
   roster: readonly Student[] | undefined,
+  seen: readonly Student[] = [],
 ): Attribution {
   const students = roster ?? withoutRoster(handIns);
   const parties = partiesOf(students);
@@ -44,7 +47,7 @@ export function attribute(
       belongsTo === undefined ? [] : [[keyOf(student), belongsTo] as const],
     ),
   );
-  const doubtAbout = matchDoubts(handIns, students);
+  const doubtAbout = matchDoubts(handIns, students, seen);
   const byMembers = new Map<readonly Student[], HandIn[]>();
   const unclaimed: Unclaimed[] = [];
   for (const handIn of handIns) {

@@ -63,7 +63,7 @@ export function forgetPlan(
     (kind === 'regrade' &&
       name !== '' &&
       studentsNamed(name, kept.handIns, kept.roster).some(isNamed));
-  const about = withCurrentIds(kept.decisions, kept.handIns, kept.roster)
+  const about = withCurrentIds(kept.decisions, kept.handIns, kept.roster, kept.seen)
     .filter(isAbout)
     .map(({ id }) => id);
   const { roster = [], seen = [] } = kept;

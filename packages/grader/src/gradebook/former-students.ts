@@ -2,7 +2,9 @@
 
 import type { HandIn } from '../class/records.ts';
 import { attribute, NOBODY, studentsNamed } from './attribution.ts';
+import { claimsTo } from './claims.ts';
 import type { Student } from './roster.ts';
+import { formerStudents, isSamePerson, nameOf } from './same-person.ts';
 import { keyOf } from './student-index.ts';
 
 /** The hand-ins of a round and a roster, as they must be to find all work of one student. */
@@ -33,16 +35,17 @@ export function classWithStudent(
   const left = formerNamed(name, handIns, listed, former);
   if (left === undefined) return { name, ...withStranger(name, handIns, roster), wasListed: false };
   // The file of a student who has left waits, so a person often gives it to nobody.
-  const givenUp = new Set(
-    handIns.filter((one) => isNobodys(one) && ownerOf(one, [...listed, left]) === left),
-  );
+  const { namesakesOf } = claimsTo(left, listed, []);
+  const fits = (one: HandIn): boolean =>
+    namesakesOf(one).length > 0 || ownerOf(one, [...listed, left]) === left;
+  const givenUp = new Set(handIns.filter((one) => isNobodys(one) && fits(one)));
   const group = givenUp.size > 0 ? undefined : left.group;
   const partners = former.filter(
     (one) => one !== left && group !== undefined && keyOf(one.group ?? '') === keyOf(group),
   );
   return {
     name: left.id,
-    handIns: handIns.map((one) => (givenUp.has(one) ? { ...one, belongsTo: undefined } : one)),
+    handIns: handIns.map((one) => (givenUp.has(one) ? { ...one, belongsTo: left.id } : one)),
     roster: [...listed, ...partners, { ...left, group }],
     wasListed: true,
   };
@@ -71,7 +74,7 @@ export function linesOf(
   return seen.filter(
     (line) =>
       isSamePerson(line, student) ||
-      (hasSameName(line, student) && !roster.some((one) => isSamePerson(one, line))),
+      (nameOf(line) === nameOf(student) && !roster.some((one) => isSamePerson(one, line))),
   );
 }
 
@@ -79,16 +82,6 @@ export function linesOf(
 export function ownerOf(handIn: HandIn, students: readonly Student[]): Student | undefined {
   const { parties } = attribute([{ ...handIn, belongsTo: undefined }], students.map(alone));
   return students[parties.findIndex(({ handIns }) => handIns.length > 0)];
-}
-
-/** The newest line of each student whom the roster lacks. */
-function formerStudents(seen: readonly Student[], roster: readonly Student[]): readonly Student[] {
-  const ids = new Set(roster.map(({ id }) => keyOf(id)));
-  const former: Student[] = [];
-  for (const line of seen.filter(({ id }) => !ids.has(keyOf(id))).toReversed()) {
-    if (![...former, ...roster].some((one) => isSamePerson(one, line))) former.push(line);
-  }
-  return former;
 }
 
 function formerNamed(
@@ -99,7 +92,9 @@ function formerNamed(
 ): Student | undefined {
   const [named] = studentsNamed(name, handIns, former.map(alone));
   const handIn = handIns.find(({ student }) => keyOf(student) === keyOf(name));
-  const { id } = named ?? (handIn && ownerOf(handIn, [...roster, ...former])) ?? {};
+  // The second search finds a student whose name another on the roster has now.
+  const owner = handIn && (ownerOf(handIn, [...roster, ...former]) ?? ownerOf(handIn, former));
+  const { id } = named ?? owner ?? {};
   return former.find((one) => one.id === id);
 }
 
@@ -123,25 +118,3 @@ function withStranger(
 const isNobodys = ({ belongsTo = '' }: HandIn): boolean => keyOf(belongsTo) === NOBODY;
 
 const alone = ({ group: _group, ...student }: Student): Student => student;
-
-/** Numbers of different columns may be equal by chance, so they count only with the same name. */
-function isSamePerson(one: Student, other: Student): boolean {
-  if (keyOf(one.id) === keyOf(other.id)) return true;
-  if (one.email !== undefined && keyOf(one.email) === keyOf(other.email ?? '')) return true;
-  const own = identifiersOf(one);
-  return identifiersOf(other).some((name) => own.includes(name)) && hasSameName(one, other);
-}
-
-function identifiersOf({ id, email, login, sisId, canvasId, moodleId, github }: Student): string[] {
-  const all = [id, email, login, sisId, canvasId, moodleId, github];
-  return all.filter((name) => name !== undefined).map(keyOf);
-}
-
-function hasSameName(one: Student, other: Student): boolean {
-  const words = ({ name }: Student): string =>
-    keyOf(name)
-      .split(/[\s,]+/)
-      .toSorted()
-      .join();
-  return words(one) === words(other);
-}

@@ -25,6 +25,8 @@ export interface GradebookInput {
   readonly rubric: Rubric;
   /** Default: everybody who handed in. */
   readonly roster?: readonly Student[];
+  /** The lines of the round's earlier rosters, the newest last. */
+  readonly seen?: readonly Student[];
   /** Times and students of hand-ins that do not have them themselves. */
   readonly facts?: readonly HandInFact[];
   /** The lab's own points of its tests. */
@@ -53,11 +55,11 @@ export interface Gradebook {
  * the same verdicts.
  */
 export function gradebookOf(input: GradebookInput): Gradebook {
-  const { round, rubric, roster, labPoints, decisions = [], facts = [] } = input;
+  const { round, rubric, roster, labPoints, seen, decisions = [], facts = [] } = input;
   const worth = worthOf(round, rubric, labPoints);
   const verdicts = bySubmission(input.verdicts);
-  const rulings = rulingsOf(withCurrentIds(decisions, input.handIns, roster));
-  const { unclaimed, ...attributed } = attribute(withFacts(input.handIns, facts), roster);
+  const rulings = rulingsOf(withCurrentIds(decisions, input.handIns, roster, seen));
+  const { unclaimed, ...attributed } = attribute(withFacts(input.handIns, facts), roster, seen);
   const own = new Set(input.handIns.map(({ student }) => keyOf(student)));
   const { parties, unused } = withTimes(attributed.parties, facts, own, rubric.timeZone);
   const waiting = unclaimed.filter(({ isDecided }) => !isDecided).length;

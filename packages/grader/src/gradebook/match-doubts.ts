@@ -2,7 +2,8 @@
 
 import type { HandIn } from '../class/records.ts';
 import type { Student } from './roster.ts';
-import { keyOf, withoutZeros } from './student-index.ts';
+import { formerNamesakes } from './same-person.ts';
+import { keyOf, StudentIndex, withoutZeros } from './student-index.ts';
 
 const PLATFORMS = { canvasId: 'Canvas', moodleParticipant: 'Moodle' } as const;
 type Column = keyof typeof PLATFORMS;
@@ -13,16 +14,19 @@ const NAMESAKES = 'several students of this name have handed in';
 export function matchDoubts(
   handIns: readonly HandIn[],
   roster: readonly Student[],
+  seen: readonly Student[] = [],
 ): (handIn: HandIn, members: readonly Student[]) => string | undefined {
   const checks = (['canvasId', 'moodleParticipant'] as const).map((column) =>
     otherNumber(column, handIns, roster),
   );
   checks.push(otherUsername(handIns, roster));
   const hasBrightspaceNamesake = namesakesBy('brightspaceId', handIns);
+  const hasFormerNamesake = formerNamesakeOf(roster, seen);
   const names = new Set(handIns.map(({ student }) => student));
   return (handIn, [student]) => {
     // No roster has the numbers of Brightspace.
     if (hasBrightspaceNamesake(handIn)) return NAMESAKES;
+    if (hasFormerNamesake(handIn)) return 'another student of this name has left the roster';
     // Any member of a group may have handed in, and a group has a number of its own.
     if (student === undefined || student.group !== undefined) return undefined;
     const number = withoutZeros(handIn.student);
@@ -32,6 +36,20 @@ export function matchDoubts(
       return `the student ${student.id} has handed in under that exact id`;
     return checks.map((check) => check(handIn, student)).find((why) => why !== undefined);
   };
+}
+
+/** Returns a function that tells whether a hand-in fits a student who has left. A number or an email tells namesakes apart. */
+function formerNamesakeOf(
+  roster: readonly Student[],
+  seen: readonly Student[],
+): (handIn: HandIn) => boolean {
+  const former = formerNamesakes(seen, roster);
+  if (former.length === 0) return () => false;
+  const left = new Set<readonly Student[]>(
+    former.map((student) => [{ ...student, group: undefined }]),
+  );
+  const index = new StudentIndex([...roster.map((student) => [student]), ...left]);
+  return (handIn) => index.ownersOf(handIn).some((members) => left.has(members));
 }
 
 function otherNumber(

@@ -1,17 +1,21 @@
 import type { Decision, HandIn } from '../class/records.ts';
 import { attribute } from './attribution.ts';
 import type { Student } from './roster.ts';
+import { PersonIndex } from './same-person.ts';
 import { keyOf } from './student-index.ts';
 
 /**
  * Gives decisions the ids of today's roster. A decision keeps the id that its student had then: another column of the roster, or
  * without a roster the name of a hand-in. Personal names and platforms' numbers are not compared, because they may equal the
- * id of a student who has left.
+ * id of a student who has left. If that id is on no line of today, the line that had it leads to the student.
+ *
+ * @param seen the lines of earlier rosters
  */
 export function withCurrentIds(
   decisions: readonly Decision[],
   handIns: readonly HandIn[],
   roster: readonly Student[] | undefined,
+  seen: readonly Student[] = [],
 ): readonly Decision[] {
   if (roster === undefined || decisions.length === 0) return decisions;
   const singles = roster.map(({ group: _group, ...student }) => student);
@@ -29,6 +33,11 @@ export function withCurrentIds(
         if (name !== undefined) owners.set(keyOf(name), new Set(owners.get(keyOf(name))).add(id));
       }
     }
+  }
+  const listed = new PersonIndex(roster);
+  for (const line of seen.filter(({ id }) => !owners.has(keyOf(id)))) {
+    const ids = listed.linesOf(line).map(({ id }) => id);
+    if (ids.length > 0) owners.set(keyOf(line.id), new Set(ids));
   }
   // Older decisions have the # that Brightspace writes before a username.
   const marked = new Map(roster.map(({ id }) => [`#${keyOf(id)}`, [id]]));

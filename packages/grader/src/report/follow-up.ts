@@ -140,7 +140,8 @@ function loweredByHand(grade: StudentGrade, { rubric, rulings }: Book): string |
   );
   const most = Math.max(...rivals.map(({ pointsByRules = 0 }) => pointsByRules));
   if (most <= points) return undefined;
-  return `an override sets ${pointsText(points)} points, and the hand-in earns ${pointsText(most)}`;
+  const sets = isScoreSet === true ? 'sets' : 'of a test leaves';
+  return `an override ${sets} ${pointsText(points)} points, and the hand-in earns ${pointsText(most)}`;
 }
 
 /** The rubric may have changed since the override. */

@@ -325,7 +325,7 @@ describe('a second hand-in', () => {
       test: 'A1',
       data: { points: 0.5 },
     });
-    const why = 'an override sets 5.5 points, and the hand-in earns 6';
+    const why = 'an override of a test leaves 5.5 points, and the hand-in earns 6';
     expect(followUps(book({ ...twice('bad', 'good'), decisions: [half] }))).toMatchObject([
       { why },
     ]);

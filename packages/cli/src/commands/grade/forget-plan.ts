@@ -1,6 +1,14 @@
 // Finds what a class has of one student, who may have left the roster.
 
-import type { ClassStore, ForgetPlan, KeptRound, Student, Whose } from '@netsplit/grader';
+import type {
+  Claims,
+  ClassStore,
+  ForgetPlan,
+  HandIn,
+  KeptRound,
+  Student,
+  Whose,
+} from '@netsplit/grader';
 import { withNamedStudents } from './named-students.ts';
 import { studentNamed } from './student-named.ts';
 
@@ -11,6 +19,16 @@ interface Plan extends ForgetPlan {
   readonly isRemembered: boolean;
   /** Whether the deletion would change the round. */
   readonly hasData: boolean;
+  /** A hand-in that may be the student's or another's, and that no person has decided. */
+  readonly disputed?: Dispute;
+}
+
+interface Dispute {
+  readonly name: string;
+  /** The ids of the other students. */
+  readonly ids: readonly string[];
+  /** A file that fits a namesake would count for that namesake after the deletion. That of a former partner would be lost. */
+  readonly kind: 'namesakes' | 'partners';
 }
 
 /** @throws {InputError} for the name of a group */
@@ -22,7 +40,7 @@ export async function planFor(
   answers: readonly Whose[] = [],
   keep: readonly string[] = [],
 ): Promise<Plan> {
-  const { classWithStudent, forgetPlan, seenInClass, seenStudents, studentsNamed } =
+  const { claimsTo, classWithStudent, forgetPlan, seenInClass, seenStudents, studentsNamed } =
     await import('@netsplit/grader');
   const stored = withNamedStudents(await store.handIns(round), round, answers);
   const seen = await seenInClass(store, round);
@@ -32,11 +50,33 @@ export async function planFor(
   const decisions = await store.decisions(round);
   const plan = forgetPlan(id, { handIns, decisions, seen, ...(roster && { roster }) }, keep);
   const ids = new Set(plan.lines?.map((line) => line.id));
-  const isRemembered = (await seenStudents(store, round)).some((line) => ids.has(line.id));
+  const own = await seenStudents(store, round);
+  const isRemembered = own.some((line) => ids.has(line.id));
   // A misspelt name must not delete words from comments.
   const isMentioned = isKnown && plan.mentions?.some(({ texts }) => texts.length > 0) === true;
   const hasRecords = plan.handIns.length + plan.decisions.length > 0;
-  return { ...plan, wasListed, isRemembered, hasData: hasRecords || isRemembered || isMentioned };
+  const hasData = hasRecords || isRemembered || isMentioned;
+  const self = roster?.find((one) => one.id === plan.student);
+  const disputed = self && listed && disputeOver(plan, stored, claimsTo(self, listed, own));
+  return { ...plan, wasListed, isRemembered, hasData, disputed };
+}
+
+function disputeOver(
+  plan: ForgetPlan,
+  stored: readonly HandIn[],
+  { namesakesOf, partners }: Claims,
+): Dispute | undefined {
+  const decided = new Set(
+    stored.flatMap((one) => (one.belongsTo === undefined ? [] : one.student)),
+  );
+  const isOpen = ({ student }: HandIn): boolean => !decided.has(student);
+  const idsOf = (students: readonly Student[]): string[] => students.map(({ id }) => id);
+  const alike = stored.find((handIn) => isOpen(handIn) && namesakesOf(handIn).length > 0);
+  if (alike !== undefined)
+    return { name: alike.student, ids: idsOf(namesakesOf(alike)), kind: 'namesakes' };
+  const deleted = plan.handIns.find(isOpen);
+  if (deleted === undefined || partners.length === 0) return undefined;
+  return { name: deleted.student, ids: idsOf(partners), kind: 'partners' };
 }
 
 /** The other rounds from which something of the student can be deleted. */

@@ -12,7 +12,7 @@ import { count } from '../../terminal/count.ts';
 import type { Terminal } from '../../terminal/terminal.ts';
 import { sayWhatIsLeft, writeOwnFiles } from './after-forgetting.ts';
 import { otherRoundsOf, planFor } from './forget-plan.ts';
-import { namedStudents, storeNamedStudents } from './named-students.ts';
+import { namedStudents, storeNamedStudents, WHOSE } from './named-students.ts';
 import { asInLastReports } from './report.ts';
 import { copiesOf } from './round-rules.ts';
 import { forgetScore } from './round-scores.ts';
@@ -146,6 +146,18 @@ async function forgetOne(
     );
   const whose = plan.student;
   const isListed = listed?.some(({ id }) => id === whose) === true;
+  if (plan.disputed !== undefined) {
+    const { name, ids, kind } = plan.disputed;
+    const why = kind === 'namesakes' ? 'has the same name' : `was in a group with ${whose}`;
+    const doubt = `The hand-in ${name} may also be the work of ${ids.join(' or ')}, who ${why}.`;
+    // A roster that has both students says that they are no group any more.
+    if (kind === 'partners' && isListed) warn(`${doubt} To keep it, put that group back first.`);
+    else
+      throw new InputError(
+        doubt,
+        `Say whose it is in ${WHOSE}, which grade report writes: ${isListed ? whose : 'nobody'} if it is of ${whose} alone, or else the other student. Then forget ${whose}.`,
+      );
+  }
   for (const { handIn, why } of plan.kept) {
     terminal.say(`Hand-in ${handIn.attempt} of ${handIn.student}: ${why}.`);
   }

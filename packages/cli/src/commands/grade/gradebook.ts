@@ -26,6 +26,8 @@ export interface RulesOptions {
   readonly laterRound?: string;
   /** The folder with the rubric and the times of such an earlier round. */
   readonly rulesIn?: string;
+  /** Gives the students of `roster.csv` the groups of such an earlier round. */
+  readonly regroup?: (roster: readonly Student[]) => readonly Student[];
 }
 
 /** A rubric and a roster, and what they were read from. */
@@ -63,7 +65,8 @@ export async function readRules(
   return {
     rubric,
     rubricFile,
-    roster: rosterFile === undefined ? undefined : readRoster(rosterFile, tables),
+    roster:
+      rosterFile === undefined ? undefined : inGroups(readRoster(rosterFile, tables), options),
     facts: timesFile === undefined ? [] : readHandInFacts(timesFile, tables),
   };
 }
@@ -77,7 +80,15 @@ export async function rosterFor(
 ): Promise<readonly Student[] | undefined> {
   const { readRoster } = await import('@netsplit/grader');
   const file = ruleFiles(options, desk.cwd).roster;
-  return file === undefined ? undefined : readRoster(file);
+  return file === undefined ? undefined : inGroups(readRoster(file), options);
+}
+
+/** A roster that the instructor names counts as it is. */
+function inGroups(
+  roster: readonly Student[],
+  { regroup, roster: named }: RulesOptions,
+): readonly Student[] {
+  return regroup === undefined || named !== undefined ? roster : regroup(roster);
 }
 
 /** Only a round's copy of Gradescope's list has the second name. */
@@ -113,7 +124,7 @@ export async function gradebookFor(
   lab: Lab,
   context: Context,
 ): Promise<Gradebook> {
-  const { fitRubric, gradebookOf } = await import('@netsplit/grader');
+  const { fitRubric, gradebookOf, seenStudents } = await import('@netsplit/grader');
   const { round } = kept;
   const handIns = await store.handIns(kept);
   if (rules.rubricFile !== undefined) fitRubric(rules.rubricFile, rules.rubric, round);
@@ -124,6 +135,7 @@ export async function gradebookFor(
     facts: [...(await factsBeside(handIns)), ...rules.facts],
     verdicts: await store.verdicts(kept),
     decisions: await store.decisions(kept),
+    seen: await seenStudents(store, kept),
     labPoints: pointsOf(lab),
     ...(rules.roster === undefined ? {} : { roster: rules.roster }),
     ...(round.isExam ? {} : { mistakes: await mistakesOf(lab, context) }),

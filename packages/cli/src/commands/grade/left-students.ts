@@ -34,20 +34,28 @@ export async function sayFilesOfLeft(
 ): Promise<void> {
   const waiting = book.unclaimed.filter(({ isDecided }) => !isDecided).map(({ handIn }) => handIn);
   if (waiting.length === 0) return;
-  const { formerStudentSearch, seenInClass } = await import('@netsplit/grader');
+  const { claimsTo, formerStudentSearch, seenInClass, seenStudents } =
+    await import('@netsplit/grader');
+  const seen = await seenStudents(store, round);
   const roster = book.students.map(({ student }) => student);
   const search = formerStudentSearch(waiting, roster, await seenInClass(store, round));
   let told = 0;
-  for (const name of new Set(waiting.map(({ student }) => student))) {
+  for (const [name, handIn] of new Map(waiting.map((one) => [one.student, one]))) {
     const left = search(name);
     if (left === undefined) continue;
-    const group = left.group?.toLowerCase();
-    const partner = roster.find((one) => group !== undefined && one.group?.toLowerCase() === group);
+    const { partners, namesakesOf } = claimsTo(left, roster, seen);
+    const [partner] = partners;
+    const namesakes = namesakesOf(handIn).map(({ id }) => id);
+    const who = `${left.id} (${left.name}), who has left the roster`;
     const advice =
       partner === undefined
         ? `Write nobody into ${WHOSE}, or delete it with grade forget.`
         : `To keep it for the group ${partner.group}, write ${partner.id} into ${WHOSE}.`;
-    terminal.say(`${name} is of ${left.id} (${left.name}), who has left the roster. ${advice}`);
+    terminal.say(
+      namesakes.length === 0
+        ? `${name} is of ${who}. ${advice}`
+        : `${name} may be of ${who}, or of ${namesakes.join(' or ')}. If it is of ${left.id}, write nobody into ${WHOSE}.`,
+    );
     if (++told === MOST_TOLD) return;
   }
 }

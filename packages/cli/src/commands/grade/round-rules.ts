@@ -4,9 +4,9 @@
 import { existsSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { writeWhole } from '@netsplit/course/durable';
-import type { ClassStore, KeptRound } from '@netsplit/grader';
+import type { ClassStore, KeptRound, Student } from '@netsplit/grader';
 import type { Context } from '../../command.ts';
-import { type Rules, ruleFiles, type RulesOptions, TIMES_FILES } from './gradebook.ts';
+import { rosterFor, type Rules, ruleFiles, type RulesOptions, TIMES_FILES } from './gradebook.ts';
 import { latestRoundIn, notedLatestRound, noteLatestRound } from './results-folder.ts';
 
 const RUBRIC = 'rubric.json';
@@ -22,7 +22,7 @@ export async function copiesOf(
   return join(out, 'rounds', folderName(round.name, 'round'));
 }
 
-/** Points the options of an earlier round to its own copies. */
+/** Points the options of an earlier round to its own copies and groups. */
 export async function withRoundRules<Given extends RulesOptions>(
   options: Given,
   store: ClassStore,
@@ -35,7 +35,9 @@ export async function withRoundRules<Given extends RulesOptions>(
   if (latest.startedAt <= round.round.startedAt) return options;
   const copies = await copiesOf(round, out);
   const hasCopies = existsSync(join(copies, RUBRIC));
-  return { ...options, laterRound: latest.name, ...(hasCopies && { rulesIn: copies }) };
+  const { groupsOfRound } = await import('@netsplit/grader');
+  const regroup = await groupsOfRound(store, round);
+  return { ...options, laterRound: latest.name, regroup, ...(hasCopies && { rulesIn: copies }) };
 }
 
 /** The same by the folder alone, for the checks before the class is opened. */
@@ -90,6 +92,12 @@ export async function sayRoundRules(
       `Round ${name} has no copies of its rules, so it reads ${listOf(read)} in the results, which may be those of round ${laterRound}. To correct that, use --rubric and --times.`,
     );
   }
+  const today = await rosterFor({ ...options, regroup: undefined }, context);
+  const moved = (today ?? []).filter(({ group }, at) => group !== rules.roster?.[at]?.group);
+  if (moved.length > 0)
+    warn(
+      `Round ${name} keeps its own groups. roster.csv has other groups for ${fewIds(moved)}: to use those, name it with --roster.`,
+    );
   const hasTerms = rules.roster?.some(
     ({ extension, lateDaysUsed = 0 }) => extension !== undefined || lateDaysUsed > 0,
   );
@@ -161,6 +169,14 @@ export function replacedTimes({ rulesIn }: RulesOptions): readonly string[] {
 }
 
 const NAMES = { rubric: RUBRIC, times: TIMES_FILES[0] } as const;
+
+const MOST_IDS = 6;
+
+function fewIds(students: readonly Student[]): string {
+  const ids = students.slice(0, MOST_IDS).map(({ id }) => id);
+  const more = students.length - ids.length;
+  return `${ids.join(', ')}${more > 0 ? ` and ${more} more` : ''}`;
+}
 
 const listOf = (options: readonly (keyof typeof NAMES)[]): string =>
   options.map((option) => NAMES[option]).join(' and ');
