@@ -4,6 +4,7 @@ import type { Subject } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { FirstContact, Request } from '../contract.ts';
 import { SERVER } from '../given.ts';
+import { whoIgnores } from './causes/fruitless-retries.ts';
 import { timerIsGone } from './causes/idle-timers.ts';
 import { EVENTUALLY_MS, exchange, MANY_EVENTS, type Exchange } from './exchange.ts';
 import { largestGrowth, sizeOf } from './memory.ts';
@@ -146,7 +147,8 @@ async function askAtOnce(cluster: Exchange, part: Part): Promise<void> {
       withinMs: EVENTUALLY_MS,
       what: 'each request is answered on links that lose, repeat and reorder messages',
       cause: () =>
-        timerIsGone(cluster, operation) ?? {
+        timerIsGone(cluster, operation) ??
+        whoIgnores(cluster, operation) ?? {
           sentence: `${operation.id} has no answer`,
           at: operation,
           advice: `This run measures memory, and needs all its answers for that. Mend the other failures first: ${SHOWS_STALLS[part]} shows most missing answers in a short run.`,

@@ -10,12 +10,13 @@ import { LONGEST_PAUSE_MS, longFirstTimer } from './causes/long-timer.ts';
 import { adviceOnSilentServer, whyLate, whyStarved, whyUnanswered } from './causes/missing-step.ts';
 import { clientGotARequest } from './causes/receivers.ts';
 import { replyHasAnotherNumber, retryIsANewRequest, timerFindsNothing } from './causes/retries.ts';
-import { answered, ask, exchange, type Exchange, silence, slowness, told } from './exchange.ts';
+import { answered, ask, exchange, type Exchange, silence, slowness } from './exchange.ts';
 import { expectNoLeak, isLeaking } from './leaks.ts';
 import { largestGrowth, sizeOf } from './memory.ts';
+import { expectAnyText, expectEmptyEcho, expectEmptyEchoAgain } from './part-a/any-text.ts';
 import { expectRepliesCauseNoRetries } from './part-a/hasty-retries.ts';
 import { aPartitionOnlyDelays } from './part-a/long-partitions.ts';
-import { expectEcho, isEcho, noEchoIsMixedUp } from './part-a/own-answers.ts';
+import { expectEcho, noEchoIsMixedUp } from './part-a/own-answers.ts';
 import { everyRequestIsAnswered } from './part-a/property.ts';
 
 // Part A: a request that survives loss.
@@ -62,32 +63,6 @@ const aRequestIsAnswered = labTest<FirstContact>({
     await expectAnyText(subject);
   },
 });
-
-/** Fails code that takes an empty text for a missing one. */
-async function expectEmptyEcho(subject: Subject<FirstContact>): Promise<void> {
-  const cluster = exchange(subject);
-  const empty = cluster.request('c1', { kind: 'echo', text: '' });
-  await cluster.runFor(ROUND_TRIP_MS);
-  cluster.expect(
-    empty.answered,
-    `nothing was lost, and c1 has not answered ${empty.id}, the echo of an empty text`,
-    empty,
-    "An empty text is a text. Look for a check like `if (text)`: it takes '' for a missing value.",
-  );
-  expectEcho(cluster, empty);
-}
-
-/** Fails code that trims a text, or that joins it with other values and splits it at the wrong place. */
-async function expectAnyText(subject: Subject<FirstContact>): Promise<void> {
-  const cluster = exchange(subject);
-  const echo = await ask(cluster, 'c1', { kind: 'echo', text: ' To-do: a, b; c|d #1 ' });
-  cluster.expect(
-    isEcho(echo),
-    `${told(echo)}: an echo keeps each character of its text`,
-    echo,
-    'A text may have spaces and punctuation. Give it a field of its own in each message, and do not trim or split it.',
-  );
-}
 
 const aLostRequestIsSentAgain = labTest<FirstContact>({
   id: 'A2',
@@ -152,6 +127,7 @@ const aLostReplyIsAskedForAgain = labTest<FirstContact>({
       late,
     );
     expectEcho(slow, late);
+    await expectEmptyEchoAgain(subject);
   },
 });
 
@@ -228,6 +204,10 @@ async function expectNoEarlyRetry(subject: Subject<FirstContact>): Promise<void>
     retry === undefined,
     `c1 asked again at ${retry?.atMs} ms, though nothing was lost: a reply may take ${ROUND_TRIP_MS} ms`,
     retry,
+    retry?.atMs === 0 &&
+      cluster.acts.some(({ kind, event }) => kind === 'timer' && event === retry.event)
+      ? 'The first timer was set to 0 ms. If the pause grows with a count of attempts, that count is 0 at first: the first pause has to be longer than ROUND_TRIP_MS, too.'
+      : undefined,
   );
 }
 

@@ -7,6 +7,7 @@ import {
   retryConfirmsItself,
   smallestOfNone,
 } from './causes/confirmations.ts';
+import { replyGoesToAnother } from './causes/fruitless-retries.ts';
 import { kindHasNoResponse, takenForAnEcho } from './causes/missing-values.ts';
 import { forgotTheNumberToo, oldCopyHasNoAnswer } from './causes/old-copies.ts';
 import {
@@ -18,6 +19,7 @@ import {
 } from './causes/remembered-answers.ts';
 import { overtakenLineIsDropped } from './causes/skipped-lines.ts';
 import {
+  ANSWER_WITHIN_MS,
   answered,
   ask,
   type Asked,
@@ -32,6 +34,7 @@ import { expectPrintedOnce } from './paper.ts';
 import { expectAnyLine } from './part-b/any-line.ts';
 import { memoryStaysBounded } from './part-b/bounded-memory.ts';
 import { expectClientsKeptApart } from './part-b/forgetting.ts';
+import { expectIdleClientKnown } from './part-b/idle-client.ts';
 import { anAnswerIsKeptWhileItMayBeNeeded } from './part-b/needed-answers.ts';
 import { expectNoPageFor } from './part-b/pages.ts';
 import {
@@ -109,6 +112,18 @@ async function expectEqualLinesTwice(subject: Subject<FirstContact>): Promise<vo
   const cluster = exchange(subject, { invariants: [anAnswerNamesItsPage] });
   await ask(cluster, 'c1', { kind: 'print', line: 'the same' });
   await ask(cluster, 'c1', { kind: 'print', line: 'the same' });
+  cluster.request('c1', { kind: 'print', line: 'the same' });
+  const twin = cluster.request('c1', { kind: 'print', line: 'the same' });
+  await cluster.runUntil(() => twin.answered, {
+    withinMs: ANSWER_WITHIN_MS,
+    what: 'two equal lines that are open at once are both answered',
+    cause: () => ({
+      sentence: `${twin.id} has no answer`,
+      at: twin,
+      advice:
+        'A client may have several requests open, and they may say the same. In the client, give each its own number. In the server, recognise a copy by its client and number, never by its content.',
+    }),
+  });
 }
 
 const clientsAreNotConfused = labTest<FirstContact>({
@@ -180,6 +195,7 @@ const anOldCopyIsNotANewRequest = labTest<FirstContact>({
     }
     await cluster.runFor(3100);
     expectPrintedOnce(cluster, ...lines);
+    await expectIdleClientKnown(subject);
   },
 });
 
@@ -192,7 +208,12 @@ export const partB: readonly LabTest[] = [
     firstRequestIsDropped,
   ),
   ...explained([aDuplicateDoesNotPrintTwice], forgotTheNumberToo),
-  ...explained([clientsAreNotConfused], printedAgainAfterAnother, deletedAnOpenAnswer),
+  ...explained(
+    [clientsAreNotConfused],
+    printedAgainAfterAnother,
+    deletedAnOpenAnswer,
+    replyGoesToAnother,
+  ),
   aLateReplyAnswersNothingElse,
   ...explained([anAnswerIsKeptWhileItMayBeNeeded], overtakenLineIsDropped, retryConfirmsItself),
   ...explainedStops([anOldCopyIsNotANewRequest], oldCopyHasNoAnswer),

@@ -2,6 +2,7 @@ import { explained, explainedStops, type LabTest, labTest, type Subject } from '
 import type { FirstContact, Request } from '../contract.ts';
 import { SERVER } from '../given.ts';
 import { dueAdditionWaits } from './causes/due-requests.ts';
+import { nameIsInherited } from './causes/inherited-names.ts';
 import {
   kindHasNoResponse,
   newCounterHasNoValue,
@@ -23,7 +24,6 @@ import {
   ask,
   type Asked,
   exchange,
-  shown,
   silence,
   told,
   valueOf,
@@ -32,6 +32,12 @@ import { anAdditionAdds } from './invariants.ts';
 import { lastingExcess } from './kept-answers.ts';
 import { MOST_REMEMBERED } from './memory.ts';
 import { expectNoPageFor, expectPagesAreNoCounter } from './part-b/pages.ts';
+import {
+  expectAnyName,
+  expectLargeSum,
+  expectManyCounters,
+  expectNamesKeptApart,
+} from './part-c/any-counter.ts';
 import { add, COUNTERS, expectValue, read } from './part-c/counters.ts';
 import { expectNoOldValueWhileCutOff } from './part-c/cut-off-reading.ts';
 import { anAnswerNamesItsCounter, anOutputRepeatsItsRequest } from './part-c/fields.ts';
@@ -66,6 +72,12 @@ const countersCount = labTest<FirstContact>({
       undefined,
       'Output each addition once, in the event in which the server makes it (see Outputs in contract.ts). A reading has no output.',
     );
+    expectValue(
+      cluster,
+      await ask(cluster, 'c2', read('apples')),
+      5,
+      'The reading before this one was right. A reading changes nothing: check that the server neither deletes nor sets the counter there. All clients read the same counters.',
+    );
     await expectAllKindsTogether(subject);
     await expectAnyName(subject);
     await expectASecondReadingIsFresh(subject);
@@ -74,50 +86,9 @@ const countersCount = labTest<FirstContact>({
     await expectNamesKeptApart(subject);
     await expectLargeSum(subject);
     await expectPagesAreNoCounter(subject);
+    await expectManyCounters(subject);
   },
 });
-
-/** Fails a server whose counters have 32 bits. Each amount fits into them, and the sum does not. */
-async function expectLargeSum(subject: Subject<FirstContact>): Promise<void> {
-  const amount = 2_000_000_001;
-  const cluster = exchange(subject);
-  for (const times of [1, 2, 3]) {
-    expectValue(
-      cluster,
-      await ask(cluster, 'c1', add('apples', amount)),
-      times * amount,
-      'A counter may outgrow 32 bits. Keep it in a plain number, or in an integer of 64 bits. `| 0`, `>>> 0` and an Int32Array cut it off.',
-    );
-  }
-}
-
-/** Fails a server for which some name of a counter has a meaning of its own. */
-async function expectAnyName(subject: Subject<FirstContact>): Promise<void> {
-  const cluster = exchange(subject);
-  for (const counter of ['', 'constructor']) {
-    const addition = await ask(cluster, 'c1', add(counter, 2));
-    cluster.expect(
-      valueOf(addition) === 2,
-      `c1 added 2 to the new counter '${counter}' and was answered ${shown(addition)}: every counter begins at 0`,
-      addition,
-      "Any text may name a counter. Keep the counters in a Map: a plain object already has a property 'constructor'.",
-    );
-  }
-}
-
-/** Fails a server that takes two names for one because they are alike. */
-async function expectNamesKeptApart(subject: Subject<FirstContact>): Promise<void> {
-  const cluster = exchange(subject);
-  for (const counter of ['apples: red', 'apples', 'Apples', 'apples ', 'apples: green']) {
-    const addition = await ask(cluster, 'c1', add(counter, 2));
-    cluster.expect(
-      valueOf(addition) === 2,
-      `c1 added 2 to the new counter '${counter}' and was answered ${shown(addition)}. It had added only to counters with other names`,
-      addition,
-      'Two names that differ in any character name two counters. Use the whole name as the key, unchanged.',
-    );
-  }
-}
 
 /** Fails a server in which an echo or a line uses up a number, so that the next addition waits for ever for its turn. */
 async function expectAllKindsTogether(subject: Subject<FirstContact>): Promise<void> {
@@ -284,7 +255,13 @@ async function expectCountsForgotten(subject: Subject<FirstContact>): Promise<vo
 
 export const partC: readonly LabTest[] = [
   ...explained(
-    explainedStops([countersCount], takenForAnEcho, kindHasNoResponse, newCounterHasNoValue),
+    explainedStops(
+      [countersCount],
+      nameIsInherited,
+      takenForAnEcho,
+      kindHasNoResponse,
+      newCounterHasNoValue,
+    ),
     turnNeverComes,
     countersAreMixed,
     beganAgain,

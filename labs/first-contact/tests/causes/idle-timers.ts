@@ -55,7 +55,7 @@ export function timerIsGone(
   return {
     sentence: `${stall}. It sent nothing when its timer '${idle.name}' fired at #${idle.event}`,
     at: idle,
-    advice: `If that timer is for ${operation.id}, check how onTimer finds the request by the name: it has to read all digits of the number. Otherwise look for a call of cancelTimer that stops the timer of an open request.`,
+    advice: `If that timer is for ${operation.id}, check how onTimer finds the request by the name: it has to read all digits of the number. Then check each condition before it sends: no count of retries may end them, and no other open request. Otherwise look for a call of cancelTimer that stops the timer of an open request.`,
   };
 }
 

@@ -17,6 +17,9 @@ import { MANY } from './needed-answers.ts';
 /** In characters. A stored answer is longer, because it has a kind and a page. A stored number or name of a request is shorter. */
 const LESS_THAN_AN_ANSWER = 12;
 
+/** More answers than a window of a common size has: 50, 64, 100 or 128. */
+const BURST = 140;
+
 const TELL_THE_COUNT =
   "After the server stores an answer, and after it deletes some, count the answers of all clients, and say that number with output('remembers', { answers }).";
 
@@ -74,6 +77,7 @@ export const memoryStaysBounded = labTest<FirstContact>({
     await expectStoredAnswersTold(subject);
     await expectEchoesForgotten(subject);
     await expectNoLeak(subject, 'B', SERVER, 'c1');
+    await expectBurstForgotten(subject);
   },
 });
 
@@ -104,6 +108,21 @@ async function expectNoGrowth(
       `each answer before its next request: ${largestGrowth(halfway, fields)}`,
     cluster.outputs('printed').at(-1),
     'That field goes on growing in a longer run. Delete the entry of a request when its client has the answer, and do not keep a copy of a request that has taken effect.',
+  );
+}
+
+/** Fails a server that deletes only so many of the answers that one message confirms, and leaves the others for ever. */
+async function expectBurstForgotten(subject: Subject<FirstContact>): Promise<void> {
+  const cluster = exchange(subject);
+  for (let number = 1; number <= BURST; number++)
+    cluster.request('c1', { kind: 'print', line: `line ${number}` });
+  await answeredInTurn(cluster, `each of ${BURST} lines that are open at once is answered`);
+  const over = await lastingExcess(cluster, MOST_REMEMBERED, furtherLine);
+  cluster.expect(
+    over === undefined,
+    `c1 has had the answers to ${BURST} lines that were open at once, and ${SERVER} still remembers ${cluster.outputs('remembers').at(-1)?.data.answers}`,
+    cluster.outputs('remembers').at(-1),
+    'One message may confirm any number of answers. Let the server delete all those below its number, not only the last few.',
   );
 }
 

@@ -123,6 +123,19 @@ async function expectAThousandKept(subject: Subject<FirstContact>): Promise<void
     `a line is answered, though ${cluster.operations.length - 1} others came before its retry`,
     KEEP_HOWEVER_MANY,
   );
+  expectPagesInARow(cluster);
+}
+
+/** Fails a server whose page numbers begin again. */
+function expectPagesInARow(cluster: Exchange): void {
+  const printed = cluster.outputs('printed');
+  const at = printed.findIndex(({ data }, index) => data.page - index !== printed[0]?.data.page);
+  cluster.expect(
+    at === -1,
+    `${SERVER} printed a line on page ${printed[at - 1]?.data.page}, and the next one on page ${printed[at]?.data.page}`,
+    printed[at],
+    'Each line takes the next page, however many there are. Keep the page in a plain number that only grows by 1.',
+  );
 }
 
 /** Fails a server that forgets a client from which it has not heard for some minutes. */

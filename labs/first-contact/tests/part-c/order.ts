@@ -45,6 +45,12 @@ export const requestsKeepTheirOrder = labTest<FirstContact>({
       added[1],
       'When the turn of a waiting request comes, perform that request, not the one in the message that has just arrived. A copy of a request adds nothing.',
     );
+    cluster.expect(
+      added.length > 0 || valueOf(addition) !== 0,
+      `${told(addition)}, and ${SERVER} has made no addition: that is the answer to the reading, which came first`,
+      addition,
+      'Keep a request that came too early under its own number, not under the one that is due. Each reply carries the number of its own request. If the reading is not to blame, make C1 pass.',
+    );
     expectValue(cluster, addition, 7);
     cluster.expect(
       valueOf(reading) !== 0,
@@ -108,7 +114,9 @@ async function expectLongWait(subject: Subject<FirstContact>): Promise<void> {
   cluster.request('c1', add('apples', 1));
   await cluster.runFor(2);
   cluster.request('c1', add('apples', 2));
-  await cluster.runFor(LONG_SILENCE_MS);
+  // A third request comes before the first retry, because the server may look at the time only when a message comes.
+  await cluster.runFor(LONG_SILENCE_MS + 1.5);
+  cluster.request('c1', add('apples', 3));
   await expectEffectsInOrder(
     cluster,
     'The server never skips a missing number, however long it waits: the client may be cut off, and sends it again.',

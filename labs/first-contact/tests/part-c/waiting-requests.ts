@@ -3,6 +3,7 @@
 import type { Subject } from '@netsplit/harness';
 import type { FirstContact, Request } from '../../contract.ts';
 import { ROUND_TRIP_MS, SERVER } from '../../given.ts';
+import { timerIsGone } from '../causes/idle-timers.ts';
 import { answeredInTurn, EVENTUALLY_MS, exchange, type Exchange, silence } from '../exchange.ts';
 import { ANSWER_WITHIN_MS, told, valueOf, type ExchangeAct } from '../exchange.ts';
 import { isLeaking } from '../leaks.ts';
@@ -64,6 +65,8 @@ export async function expectOwnAnswers(subject: Subject<FirstContact>): Promise<
       withinMs: ANSWER_WITHIN_MS,
       what: 'two additions are answered, though the first request and the first replies were lost',
       cause: () => {
+        const noTimer = timerIsGone(cluster, addition);
+        if (noTimer !== undefined) return noTimer;
         const at = cluster.outputs('added')[index];
         if (at === undefined) return undefined;
         const sentence = `${addition.id} has no answer, and ${SERVER} made this addition at #${at.event}`;
