@@ -541,6 +541,57 @@ const MISTAKES: readonly [name: string, id: string, Edit, sentence: string, advi
     'claims the stable checkpoint 8',
     'messages that made it stable',
   ],
+  [
+    'a lieutenant goes on deciding',
+    'A1',
+    ['oral-general.ts', "this.output('obeys',", "this.setTimer('round', 1); this.output('obeys',"],
+    'decided twice, first in #',
+    'Later messages and timers',
+  ],
+  [
+    'a replica forgets the view-changes for later views when it leaves its view',
+    'D9',
+    [
+      'replica.ts',
+      'this.accepted.clear();',
+      'this.accepted.clear(); for (const [by, one] of this.viewChanges) if (one.view > view) this.viewChanges.delete(by);',
+    ],
+    'still waits for the new-view',
+    'Keep the view-changes for later views',
+  ],
+  [
+    'a miner looks for a gap only right behind the block',
+    'E5',
+    [
+      'miner.ts',
+      'this.chainOf(hash).at(-1)?.parent ?? GENESIS',
+      'this.blocks.has(message.block.parent) ? GENESIS : message.block.parent',
+    ],
+    'after the network healed',
+    'behind blocks that you have',
+  ],
+  [
+    'a miner asks only behind a block with as much work as its tip',
+    'E9',
+    [
+      'miner.ts',
+      'missing !== GENESIS',
+      'missing !== GENESIS && message.block.work >= (this.blocks.get(this.tip)?.work ?? 0)',
+    ],
+    'That block has the work 1',
+    'Ask for every gap',
+  ],
+  [
+    'a small chance is rounded to 0',
+    'E7',
+    [
+      'catch-up.ts',
+      'export function catchUpChance(',
+      'export const catchUpChance = (q: number, z: number) => exact(q, z) < 1e-7 ? 0 : exact(q, z);\nfunction exact(',
+    ],
+    'is 0; the exact chance',
+    'Do not round',
+  ],
 ];
 
 describe('the reports of lab byzantine-agreement', () => {

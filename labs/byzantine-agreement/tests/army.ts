@@ -89,7 +89,11 @@ export function armyRules(advice: string): readonly Invariant<Generals>[] {
         const { node, data } = act;
         if (node === COMMANDER || !isLoyal(cluster, node)) return;
         if (decided.has(node))
-          report(`${node} decided twice`, act, 'Output one decision, after round m + 1.');
+          report(
+            `${node} decided twice, first in #${cluster.outputs('obeys').find((one) => one.node === node)?.event}`,
+            act,
+            'Output one decision, after round m + 1. Later messages and timers must not lead to another one.',
+          );
         if (!ORDERS.includes(data.order)) report(`${node} obeys ${data.order}, which is no order`);
         const other = [...decided].find(([, order]) => order !== data.order);
         if (other) {

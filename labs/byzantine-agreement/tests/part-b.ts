@@ -116,27 +116,40 @@ const forgeries = battleTest('general-signed', {
   reading: SIGNED,
   guide:
     'verify() checks one layer. Call it on every layer, also if you have seen its signature before, and check that the innermost signer is the commander. A traitor may send messages to the commander, too.',
-  battles: alsoTwice(
-    ORDERS.flatMap((order) => {
-      const other = order === 'attack' ? 'retreat' : 'attack';
-      return [
-        forged(written(other)),
-        countersigned(forged(written(other)), 'g3'),
-        written(other, 'g3'),
-        // g2 has verified this signature before, under the true order.
-        countersigned({ ...written(other), signature: written(order).signature }, 'g3'),
-      ].map((message): Battle => ({
-        generals: 3,
-        order,
-        traitors: ['g3'],
-        moves: [
-          [20, 'g3', 'g2', message],
-          // The commander has no use for a message, and must not throw.
-          [20, 'g3', 'g1', countersigned(written(order), 'g3')],
-        ],
-      }));
-    }),
-  ),
+  battles: [
+    ...alsoTwice(
+      ORDERS.flatMap((order) => {
+        const other = order === 'attack' ? 'retreat' : 'attack';
+        return [
+          forged(written(other)),
+          countersigned(forged(written(other)), 'g3'),
+          written(other, 'g3'),
+          // g2 has verified this signature before, under the true order.
+          countersigned({ ...written(other), signature: written(order).signature }, 'g3'),
+        ].map((message): Battle => ({
+          generals: 3,
+          order,
+          traitors: ['g3'],
+          moves: [
+            [20, 'g3', 'g2', message],
+            // The commander has no use for a message, and must not throw.
+            [20, 'g3', 'g1', countersigned(written(order), 'g3')],
+          ],
+        }));
+      }),
+    ),
+    onlyToG2(100, countersigned(written('attack', 'g4'), 'g1')),
+  ],
+  check: (cluster) => {
+    // Both lieutenants would make the same mistake here, so IC1 does not show it.
+    if (cluster.spec.nodes['g1'] !== 'puppet') return;
+    expectAllObey(
+      cluster,
+      DEFAULT_ORDER,
+      'g4 wrote the only order, and the commander merely countersigned it',
+      'The innermost signer must be the commander. Its signature on an outer layer is not enough.',
+    );
+  },
 });
 
 const lastMoment = battleTest('general-signed', {

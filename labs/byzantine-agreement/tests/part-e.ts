@@ -264,7 +264,7 @@ const formula = labTest<Mining>({
     'an attacker with a tenth of the power catches up with five blocks with a chance of 0.0018',
   reading: CALCULATIONS,
   guide:
-    'Use the handout’s negative binomial distribution for the attacker’s blocks. With half of the power or more, or for z = 0, the attacker always catches up.',
+    'Use the handout’s negative binomial distribution for the attacker’s blocks. With half of the power or more, or for z = 0, the attacker always catches up. Check your sum by hand with z = 1, where the chance is 2q. Do not round a small chance to 0.',
   run: async (subject) => {
     const functions = subject.functions();
     for (const q of [0.1, 0.3, 0.45, 0, 0.5, 0.7, 1]) {
@@ -272,8 +272,9 @@ const formula = labTest<Mining>({
         const got = functions.call('catchUpChance', q, z);
         const isNear = (value: number): boolean =>
           typeof got === 'number' && Math.abs(got - value) < 1e-9;
-        const aside =
-          q < 0.5 && isNear(poissonChance(q, z)) ? ', which is the paper’s approximation' : '';
+        // A 0 is near every tiny chance, whichever formula gave it.
+        const isPapers = q < 0.5 && !isNear(0) && isNear(poissonChance(q, z));
+        const aside = isPapers ? ', which is the paper’s approximation' : '';
         functions.expect(
           isNear(exactChance(q, z)),
           `catchUpChance(${q}, ${z}) is ${got}${aside}; the exact chance is ${exactChance(q, z).toPrecision(6)}`,

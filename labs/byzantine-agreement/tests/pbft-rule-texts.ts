@@ -30,7 +30,7 @@ export const RULES = {
   ],
   answer: [
     'a client accepts a result only from f + 1 different replicas',
-    'A reply counts if a replica has validly signed it for this client and this timestamp. Count the signers of each result. Compare whole values, each on its own.',
+    'A reply counts if a replica has validly signed it for this client and this timestamp. Count the signers of each result, anew for each request. Compare whole values, each on its own.',
   ],
   presentView: [
     'a replica votes only in its present view',

@@ -142,6 +142,25 @@ function expectAttacksPassedOn(cluster: Cluster<Generals>): void {
   }
 }
 
+/** A liar might have sent the missing order, so no decision shows what stands in for it. */
+function expectNoInventedAttack(cluster: Cluster<Generals>): void {
+  const heard = new Set(
+    cluster
+      .delivered(({ node }) => node === TESTED)
+      .flatMap(({ message }) => (message.kind === 'oral' ? [message.path.join()] : [])),
+  );
+  for (const act of cluster.sent(({ node }) => node === TESTED)) {
+    if (act.message.kind !== 'oral' || act.message.order !== 'attack') continue;
+    const path = act.message.path.slice(0, -1);
+    cluster.expect(
+      heard.has(path.join()),
+      `${TESTED} passed on attack for the path [${path.join(', ')}], along which no order had come`,
+      act,
+      'A missing order is DEFAULT_ORDER on every level. Do not take the order of a shorter path in its place.',
+    );
+  }
+}
+
 export const longPaths: LabTest = labTest<Generals>({
   id: 'A12',
   title:
@@ -156,6 +175,7 @@ export const longPaths: LabTest = labTest<Generals>({
       const reason = `only ${liars.join(', ')} lied, and OM(3) makes the other lieutenants obey ${due}`;
       expectAllObey(cluster, due, reason, advice);
       expectAttacksPassedOn(cluster);
+      expectNoInventedAttack(cluster);
     }
     await expectNoFalseVote(subject);
   },

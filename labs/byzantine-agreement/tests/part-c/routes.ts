@@ -7,6 +7,7 @@ import { AFTER_FALSE_COPIES, getsAfterFalseCopies, VERIFY_FIRST } from '../false
 import { DELAY_NOT_TIME, LATE_START_MS } from '../late-start.ts';
 import { CLIENT, NORMAL_CASE } from '../readings.ts';
 import { Solo } from '../replicas.ts';
+import { expectRepliesReachClients } from '../reply-receiver.ts';
 import { A, commits, forged, prepares, proposal } from '../script.ts';
 
 /** At time 0, a point in time and a delay are the same number. */
@@ -77,6 +78,23 @@ async function expectTrueMessagesToCount(subject: Subject<Pbft>): Promise<void> 
   }
 }
 
+/** A replica need not answer a copy that another one passes on. If it does, the reply is still the client's. */
+async function expectReplyToClient(subject: Subject<Pbft>): Promise<void> {
+  const first = proposal(1, A);
+  const primary = await new Solo(subject, 's1').gets(
+    A,
+    ...prepares(first, 's2', 's3'),
+    ...commits(first, 's2', 's3'),
+  );
+  const { cluster } = primary;
+  const fromMs = cluster.nowMs;
+  await primary.getsFrom('s4', A);
+  expectRepliesReachClients(
+    cluster,
+    cluster.sent(({ node, atMs }) => node === 's1' && atMs >= fromMs),
+  );
+}
+
 const RETURNS = 10;
 
 const passedOn = labTest<Pbft>({
@@ -118,6 +136,7 @@ const passedOn = labTest<Pbft>({
     await ofSeven.getsFrom('s5', ...prepares(first, 's4'));
 
     await expectTrueMessagesToCount(subject);
+    await expectReplyToClient(subject);
   },
 });
 

@@ -44,6 +44,20 @@ async function expectNoUnsignedVote(subject: Subject<Pbft>): Promise<void> {
   );
 }
 
+/** The others may have discarded the messages of the one number that a replica lacks. */
+async function expectStateAfterSomeNumbers(subject: Subject<Pbft>): Promise<void> {
+  const backup = await new Solo(subject, 's3').gets(
+    ...[1, 2, 3].map(nth).flatMap(phases),
+    ...checkpoints(4, 's1', 's2', 's4'),
+    ...phases(nth(5)),
+  );
+  backup.expectSent(
+    { kind: 'reply', result: 'abcde' },
+    'checkpoint 4 is stable and number 5 has committed. It had executed numbers 1 to 3, and lacked only number 4',
+    'Take the state of a stable checkpoint whenever you have not executed its number, however little you lack. The log up to that number is gone, so you cannot catch up in another way.',
+  );
+}
+
 const waterMarks = labTest<Pbft>({
   id: 'D1',
   title: 'a checkpoint is stable with 2f + 1 equal messages, and moves the water marks',
@@ -144,6 +158,7 @@ const catchingUp = labTest<Pbft>({
       'number 19 has committed. Three messages for checkpoint 8 came after checkpoint 16 was stable',
       'A late checkpoint must move neither the water marks nor the state back. Ignore the messages of checkpoints up to your stable one.',
     );
+    await expectStateAfterSomeNumbers(subject);
     await expectNoUnsignedVote(subject);
   },
 });

@@ -1,8 +1,8 @@
 // View-changes of the traitor s2 that pass a check with a shortcut in it.
 
-import { type LabTest, labTest } from '@netsplit/harness';
+import { type LabTest, labTest, type Subject } from '@netsplit/harness';
 import type { Pbft } from '../../contract.ts';
-import type { NewView, ViewChange } from '../../given.ts';
+import { type NewView, VIEW_TIMEOUT_MS, type ViewChange } from '../../given.ts';
 import { VIEW_CHANGES } from '../readings.ts';
 import { Solo } from '../replicas.ts';
 import {
@@ -66,6 +66,33 @@ const noShortcuts = labTest<Pbft>({
   },
 });
 
+/** A replica that checks view-changes only for V has counted this one by then. */
+async function expectNoPartInTimers(subject: Subject<Pbft>): Promise<void> {
+  const invalid = viewChange('s2', 1, [UNPROVEN]);
+  const advice =
+    'Check a view-change when it comes, and keep it only if it is valid. An invalid one counts neither among the f + 1 that make you join, nor among the 2f + 1 that start the timer.';
+  const backup = await new Solo(subject, 's3').gets(invalid, viewChange('s4', 1));
+  const joined = backup.sent({ kind: 'view-change' });
+  backup.cluster.expect(
+    joined === undefined,
+    's3 asked for another view, although only the view-change of s4 is valid. That of s2 has a certificate with one prepare, where 2 are needed',
+    joined,
+    advice,
+  );
+
+  const waiting = await new Solo(subject, 's3').gets(A);
+  await waiting.timesOut();
+  await waiting.gets(invalid, viewChange('s4', 1));
+  await waiting.cluster.runFor(4 * VIEW_TIMEOUT_MS);
+  const hasty = waiting.sent({ kind: 'view-change', view: 2 });
+  waiting.cluster.expect(
+    hasty === undefined,
+    's3 gave up view 1, although it has valid view-changes of only s3 and s4, and 2f + 1 is 3. That of s2 has a certificate with one prepare, where 2 are needed',
+    hasty,
+    `First make D9 pass. ${advice}`,
+  );
+}
+
 const oneTooMany = labTest<Pbft>({
   id: 'D34',
   title: 'an invalid view-change counts for nothing beside 2f + 1 valid ones',
@@ -103,6 +130,7 @@ const oneTooMany = labTest<Pbft>({
         vote,
       );
     }
+    await expectNoPartInTimers(subject);
   },
 });
 

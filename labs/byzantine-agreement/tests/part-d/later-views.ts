@@ -5,6 +5,7 @@ import type { Pbft } from '../../contract.ts';
 import { VIEW_CHANGES } from '../readings.ts';
 import { Solo } from '../replicas.ts';
 import { A, B, certificate, newView, phases, prepares, proposal, viewChange } from '../script.ts';
+import { expectSevenPrimaries } from './seven-primaries.ts';
 
 const TWO = [viewChange('s1', 1), viewChange('s2', 1)];
 const EMPTY = newView(1, [...TWO, viewChange('s4', 1)]);
@@ -102,6 +103,21 @@ async function expectTwoEarlyViews(subject: Subject<Pbft>): Promise<void> {
   }
 }
 
+/** The others have gone on to view 1, and need the commit of s3 there. */
+async function expectVoteToOutlastExecution(subject: Subject<Pbft>): Promise<void> {
+  const [first, carried] = [proposal(1, A), proposal(1, A, 1)];
+  const backup = await new Solo(subject, 's3').gets(
+    ...prepares(carried, 's4'),
+    ...phases(first),
+    newView(1, [...TWO, viewChange('s4', 1, [certificate(first)])], [carried]),
+  );
+  backup.expectSent(
+    { kind: 'commit', view: 1 },
+    'number 1 is in O, and s4 has sent a prepare for it in that view. That prepare came before s3 executed the number in view 0',
+    'First make D7 pass. Executing a number discards none of its messages: a later view may run it again. Only a stable checkpoint ends a number.',
+  );
+}
+
 const ofLaterViews = labTest<Pbft>({
   id: 'D24',
   title: 'a message for a later view is kept, and judged by that view',
@@ -170,6 +186,8 @@ const ofLaterViews = labTest<Pbft>({
       );
     }
     await expectTwoEarlyViews(subject);
+    await expectVoteToOutlastExecution(subject);
+    await expectSevenPrimaries(subject);
   },
 });
 

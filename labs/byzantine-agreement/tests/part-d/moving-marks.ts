@@ -46,6 +46,52 @@ async function executedMinS(subject: Subject<Pbft>): Promise<void> {
   );
 }
 
+async function almostAtMinS(subject: Subject<Pbft>): Promise<void> {
+  const proof = checkpoints(4, ...OTHERS);
+  const asking = [viewChange('s1', 1), viewChange('s2', 1), viewChange('s4', 1, [], proof)];
+  const backup = await new Solo(subject, 's3').gets(
+    ...executing(3),
+    newView(1, asking),
+    ...phases(proposal(5, letter(5), 1)),
+  );
+  backup.expectSent(
+    { kind: 'reply', result: 'abcde' },
+    'the new-view proves checkpoint 4, and number 5 has committed. It had executed numbers 1 to 3, and lacked only number 4',
+    'First make D3 and D6 pass. Take the state of min-s whenever you have not executed that number, however little you lack. O begins after it.',
+  );
+}
+
+/** Messages above h that s3 could not use yet, because their pre-prepare or their quorum was missing. */
+async function keptAcrossCheckpoint(subject: Subject<Pbft>): Promise<void> {
+  const voter = await new Solo(subject, 's3').gets(
+    ...prepares(nth(5), 's4'),
+    ...commits(nth(5), 's1', 's4'),
+    ...checkpoints(4, ...OTHERS),
+    nth(5),
+  );
+  for (const [fields, votes] of [
+    [{ kind: 'commit', sequence: 5 }, 'prepare of s4'],
+    [{ kind: 'reply', result: 'abcde' }, 'commits of s1 and s4'],
+  ] as const) {
+    voter.expectSent(
+      fields,
+      `it has all messages for number 5. The ${votes} came before checkpoint 4 was stable, and the pre-prepare after that`,
+      'First make D3 pass. A stable checkpoint discards only the numbers up to h. Keep the votes for a higher number, also if its pre-prepare has not come.',
+    );
+  }
+
+  const joining = await new Solo(subject, 's3').gets(
+    viewChange('s1', 1),
+    ...checkpoints(4, ...OTHERS),
+    viewChange('s4', 1),
+  );
+  joining.expectSent(
+    { kind: 'view-change', view: 1 },
+    's1 asked for that view before checkpoint 4 was stable, and s4 afterwards',
+    'First make D9 pass. A checkpoint discards no view-change, also none with a lower checkpoint in it. Its sender will not send it again.',
+  );
+}
+
 async function overtakenPrePrepare(subject: Subject<Pbft>): Promise<void> {
   for (const sequence of [9, 12]) {
     const backup = await new Solo(subject, 's3').gets(nth(sequence), ...checkpoints(12, ...OTHERS));
@@ -107,6 +153,8 @@ const scenes = labTest<Pbft>({
     'Move h in one function, for checkpoint messages and for min-s alike. Afterwards, check each waiting message against both water marks.',
   run: async (subject) => {
     await executedMinS(subject);
+    await almostAtMinS(subject);
+    await keptAcrossCheckpoint(subject);
     await overtakenPrePrepare(subject);
     await twoWaitingRequests(subject);
     await openNumber(subject);

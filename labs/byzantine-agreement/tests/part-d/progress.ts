@@ -116,7 +116,7 @@ const joining = labTest<Pbft>({
       backup.sent({ kind: 'view-change', view: 2 }) !== undefined,
       's3 still waits for the new-view of view 1 after twice its timeout, although s2 and s3 ask for that view and s4 for a later one',
       backup.sent({ kind: 'view-change' }),
-      'Start the timer when 2f + 1 replicas, you included, ask for your new view or a later one. If it fires, ask for the next view. If you repeat your view-change, do not start the timer again.',
+      'Start the timer when 2f + 1 replicas, you included, ask for your new view or a later one. Keep the view-changes for later views when you leave a view. If the timer fires, ask for the next view. If you repeat your view-change, do not start the timer again.',
     );
 
     const changing = await new Solo(subject, 's3').gets(

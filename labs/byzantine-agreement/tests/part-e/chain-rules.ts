@@ -10,7 +10,7 @@ type Objection = readonly [deed: string, advice: string];
 
 const ADVICE = {
   valid:
-    'A block counts only if it has its proof of work, its parent counts, and the chain before it has not spent its coin.',
+    'A block counts only if it has its proof of work, its parent counts, and the chain before it has not spent its coin. Check every block, also one that you have asked for, or that names you as its miner.',
   mostWork:
     "Keep every block with a proof, also before its parent comes. Compare chains by the sum of their work, and output 'adopts' for a new tip.",
   waiting:

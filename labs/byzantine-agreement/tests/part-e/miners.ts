@@ -85,7 +85,7 @@ export async function converge(cluster: Cluster<Mining>): Promise<void> {
       cluster.acts.findLast(
         (act) => act.node === behind.miner && (act.kind === 'delivered' || act.kind === 'dropped'),
       ),
-      'Broadcast your tip every ANNOUNCE_MS. Whenever a block comes whose chain has a gap, ask its sender for the missing block, even if you have asked before.',
+      'Broadcast your tip every ANNOUNCE_MS. Whenever a block comes whose chain has a gap, ask its sender for the missing block, even if you have asked before. The gap may lie behind blocks that you have: follow `parent` back to it.',
     );
     await cluster.runFor(ANNOUNCE_MS);
   }

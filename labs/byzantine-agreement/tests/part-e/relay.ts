@@ -10,6 +10,7 @@ import {
 } from '../../given.ts';
 import { miners } from './miners.ts';
 import { NETWORK } from '../readings.ts';
+import { tell } from './tell.ts';
 
 const byM3 = (parent: string, work: number): Block =>
   solve({ parent, miner: 'm3', work, payment: null });
@@ -39,6 +40,21 @@ async function expectSecondQuestion(subject: Subject<Mining>): Promise<void> {
     'm2 sent a block whose parent is missing, and m1 has not asked m2 for it. The parent of an earlier block from m3 is missing, too',
     cluster.delivered(({ node }) => node === 'm1').at(-1),
     'Ask for the gap in the chain of the block that has just come. Another gap may never close, because a traitor can withhold a block.',
+  );
+}
+
+/** The work of one block says nothing about the work of its missing ancestors. */
+async function expectQuestionAfterLightBlock(subject: Subject<Mining>): Promise<void> {
+  const cluster = miners(subject, 3, ['m2', 'm3']);
+  const missing = digestOf(byM3(GENESIS, 5));
+  await tell(cluster, { kind: 'block', block: byM3(GENESIS, 3) });
+  await tell(cluster, { kind: 'block', block: byM3(missing, 1) });
+  await cluster.runFor(2 * ANNOUNCE_MS);
+  cluster.expect(
+    cluster.sent().some(({ message }) => message.kind === 'get-block' && message.hash === missing),
+    'm2 sent a block whose parent is missing, and m1 has not asked for it. That block has the work 1, and the tip of m1 has 3',
+    cluster.delivered(({ node }) => node === 'm1').at(-1),
+    'Ask for every gap, however little work the block has. You know the work of a chain only when you have all its blocks.',
   );
 }
 
@@ -91,5 +107,6 @@ export const relay = labTest<Mining>({
       await exchange([question], answer, 'm2 asked for the parent of m1’s tip, and has not got it');
     }
     await expectSecondQuestion(subject);
+    await expectQuestionAfterLightBlock(subject);
   },
 });
