@@ -360,6 +360,7 @@ const dormantAwakens = labTest<AntiEntropy>({
         loud.length === 0,
         `the certificate of "tea" is dormant, and s1 to s5 have nothing else: ${loud[0]?.node} sent a ${loud[0]?.message.kind}`,
         loud[0],
+        'When a certificate has been active for ACTIVE_MS, put it aside: its retention sites keep it for DORMANT_MS, and the others forget it. Leave dormant certificates out of both checksums: the one that you send, and the one that you compare it with.',
       );
       cluster.heal();
       const healedMs = cluster.nowMs;

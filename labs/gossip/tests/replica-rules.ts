@@ -3,6 +3,7 @@ import { ACTIVE_MS, compareStamps, CYCLE_MS, DORMANT_MS } from '../given.ts';
 import type { ReplicaMessage, Stamp, Update } from '../given.ts';
 import type { NodeId } from '@netsplit/simulator';
 import type { AntiEntropy, ReplicaOutputs } from '../contract.ts';
+import { whyDeletionLost } from './causes/lost-deletion.ts';
 import { whyAwakened } from './causes/needless-awakening.ts';
 import { stampText, text } from './replicas.ts';
 
@@ -125,7 +126,7 @@ const OWN_STAMP =
 /** A site's stamp of a key only grows, until the site may forget a death certificate. */
 const nothingOlderComesBack = invariant<AntiEntropy>(
   'a site never takes an older version for a newer one, nor an item for its death certificate',
-  (report) => {
+  (report, cluster) => {
     const held = new Map<string, ReplicaOutputs['changed'] & { event: number }>();
     const deletions = new Deletions();
     const awakenedMs = new Map<string, number>();
@@ -152,10 +153,12 @@ const nothingOlderComesBack = invariant<AntiEntropy>(
           : `${text(before.value)} of ${time} ms`;
       const ageMs = atMs - Math.max(time, awakenedMs.get(it) ?? 0);
       const advice = before.value === null ? adviceAfterDeletion(data.value, ageMs) : undefined;
+      const isItemBack = before.value === null && data.value !== null && act.event !== lastRequest;
+      const why = isItemBack ? whyDeletionLost(cluster, act, before) : undefined;
       report(
-        `at ${atMs} ms ${node} took ${data.value === null ? 'the deletion' : text(data.value)} of ${data.stamp.time} ms for "${data.key}": it had ${had} (#${before.event})`,
+        `at ${atMs} ms ${node} took ${data.value === null ? 'the deletion' : text(data.value)} of ${data.stamp.time} ms for "${data.key}": it had ${had} (#${before.event})${why === undefined ? '' : `. ${why.sentence}`}`,
         act,
-        act.event === lastRequest ? OWN_STAMP : advice,
+        act.event === lastRequest ? OWN_STAMP : (why?.advice ?? advice),
       );
     };
   },

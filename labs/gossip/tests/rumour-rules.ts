@@ -2,7 +2,7 @@ import { invariant } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Gossip } from '../contract.ts';
 import { cycleAt, type Manner } from '../given.ts';
-import { cycles, learnings, mannerText, type Sites } from './sites.ts';
+import { cycles, isRumour, learnings, mannerText, type Sites } from './sites.ts';
 
 /** No site invents a rumour: each goes back to a request. */
 export const heardFromSomebody = invariant<Gossip>(
@@ -154,7 +154,7 @@ export const interestIsLostByTheRule = invariant<Gossip>(
           report(
             `${act.node} spread "${rumour}" once more after ${countedContacts(counter)} (${mannerText(manner)})${lastContact(interest)}`,
             act,
-            withOtherManner(cluster, act.node, manner, adviceIfTooLate(interest)),
+            `${otherAnswer(cluster, act.node, rumour, interest)}${withOtherManner(cluster, act.node, manner, adviceIfTooLate(interest))}`,
           );
         }
         interest.contactIn = cycle;
@@ -212,6 +212,26 @@ function adviceIfTooLate({ manner, answer }: Interest): string {
   return answer === undefined
     ? `A contact without an answer in its cycle counts like a useless one. So forget the last answer when you make a new contact. ${judging} ${reset}`
     : `${judging} Forget the last answer when you make a new contact: one useful contact does not make the later ones useful. ${reset}`;
+}
+
+/** Names a useful answer about another rumour, if the partner of a contact that counts gave one. Otherwise empty. */
+function otherAnswer(cluster: Sites, node: NodeId, rumour: string, interest: Interest): string {
+  if (interest.manner.counts === 'blind') return '';
+  const counted = cluster
+    .sent(isRumour)
+    .filter((act) => act.node === node && act.message.rumour === rumour)
+    .filter(({ event }) => event <= (interest.spread?.event ?? 0))
+    .slice(-interest.counter);
+  const [other] = cluster.delivered(
+    (act) =>
+      act.node === node &&
+      act.message.kind === 'feedback' &&
+      act.message.rumour !== rumour &&
+      !act.message.knew &&
+      counted.some(({ to, message }) => to === act.from && message.cycle === act.message.cycle),
+  );
+  if (other === undefined) return '';
+  return `In cycle ${other.message.cycle} the partner ${other.from} also answered about "${other.message.rumour}", which it did not know (#${other.event}). An answer counts only for the rumour that it names. `;
 }
 
 function adviceIfTooSoon({ manner, answer }: Interest): string | undefined {

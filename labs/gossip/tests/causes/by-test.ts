@@ -21,6 +21,7 @@ import { missingRetry } from './missing-retry.ts';
 import { undeliveredOwnText } from './own-text.ts';
 import { emptyBatch, unprunedLink } from './pruning.ts';
 import { sleepingSite, tiredBeforeAContact, unlearnedRumour, wrongInterest } from './rumours.ts';
+import { silentSite } from './silent-site.ts';
 import { onlyOneTaken } from './skipped-text.ts';
 import { stoppedFlood } from './stopped-flood.ts';
 import { stoppedTimer } from './stopped-timer.ts';
@@ -52,6 +53,7 @@ export function withCauses(test: LabTest): readonly LabTest[] {
         shortAwakening,
         missedAwakening,
         withheldCertificate,
+        silentSite,
       );
     case 'B7':
       return explained([test], vanishedItem);

@@ -5,6 +5,7 @@ import type { StallCause } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { TreeBroadcast } from '../../contract.ts';
 import type { Group } from '../broadcasts.ts';
+import { stepAfterWord } from './unasked-text.ts';
 
 /** The network has healed long before this last part of a run, and each neighbour has several turns in it. */
 const LATELY_MS = 30_000;
@@ -107,7 +108,9 @@ function stopOfRepair(cluster: Group, text: string): StallCause<TreeBroadcast> |
         'Deliver each text for which keep(texts, text) is true, by whichever link it comes. If keep is false for a new text, another text has the same source and number: each node needs a source of its own, and a new one after a crash.',
     };
   }
-  const word = arrivals.findLast(({ atMs }) => atMs > cluster.nowMs - LATELY_MS);
+  const sinceMs = cluster.nowMs - LATELY_MS;
+  const words = arrivals.filter(({ atMs }) => atMs > sinceMs);
+  const word = words.at(-1);
   if (word === undefined) {
     return {
       sentence: `In the last ${LATELY_MS} ms no message has gone from a node that has it to a node that lacks it`,
@@ -116,10 +119,12 @@ function stopOfRepair(cluster: Group, text: string): StallCause<TreeBroadcast> |
         'Send a digest to each neighbour in turn, for ever: on the links of the tree too, and without news. Set that timer in onStart, and again each time it fires. ThriftyBroadcaster passes all timers but its own to super.onTimer.',
     };
   }
-  return {
-    sentence: `${word.from} has it, and ${word.node} still hears from ${word.from}`,
-    at: word,
-    advice:
-      'Follow the repair from that message. The digest must show the text. Each digest with a missing text must lead to a graft, also after an earlier wait has ended or an earlier graft was lost. The answer to a graft must have all texts that the neighbour lacks.',
-  };
+  return (
+    stepAfterWord(cluster, words, sinceMs) ?? {
+      sentence: `${word.from} has it, and ${word.node} still hears from ${word.from}`,
+      at: word,
+      advice:
+        'Follow the repair from that message. The digest must show the text. Each digest with a missing text must lead to a graft, also after an earlier wait has ended or an earlier graft was lost. The answer to a graft must have all texts that the neighbour lacks.',
+    }
+  );
 }

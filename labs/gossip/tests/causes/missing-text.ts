@@ -6,6 +6,7 @@ import type { NodeId } from '@netsplit/simulator';
 import type { TreeBroadcast } from '../../contract.ts';
 import { LINK_MS, reached, type Group } from '../broadcasts.ts';
 import { noTimerAtAll } from './stopped-timer.ts';
+import { ASK_AGAIN, mayAskAfter } from './unasked-text.ts';
 
 type Cause = StallCause<TreeBroadcast>;
 type Delivery = OutputAct<TreeBroadcast, 'delivered'>;
@@ -77,13 +78,12 @@ export function whyMissing(
         atMs < cluster.nowMs - PAUSE_MS &&
         isNew(from, message),
     )
-    .at(0);
+    .find(mayAskAfter(cluster, arrivals));
   if (question === undefined) {
     return {
       sentence: `${lack}. ${word.from} has it and sent ${word.node} a message, and ${word.node} has not asked ${word.from} for it`,
       at: word,
-      advice:
-        'If a digest shows a text that you lack, wait about half a second. Then send a graft to a neighbour that announced it, and if nothing comes, to the next. Check that the graft timer is set, that later digests do not set it back, and that the digest shows the text.',
+      advice: `If a digest shows a text that you lack, wait about half a second. Then send a graft to a neighbour that announced it, and if nothing comes, to the next. Check that the graft timer is set, that later digests do not set it back, and that the digest shows the text. ${ASK_AGAIN}`,
     };
   }
   return {

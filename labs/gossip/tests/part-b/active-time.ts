@@ -22,16 +22,23 @@ export const activeTime = labTest<AntiEntropy>({
     stampOf(cluster, deleted);
     // A site may have a checksum of its own design. Its first one is that of an empty database.
     const empty = new Map<string, number>();
+    const updates = cluster.delivered(
+      ({ message }) => message.kind === 'update' && message.entries.length > 0,
+    );
     for (const act of cluster.sent()) {
       const { node, event, atMs, message } = act;
       if (message.kind !== 'compare') continue;
       if (atMs < cycles(1.5)) empty.set(node, message.checksum);
-      const taken = lastChange(cluster, node, 'tea');
+      const brought = updates.find((one) => one.node === node);
+      const taken = lastChange(cluster, node, 'tea') ?? brought;
       if (taken === undefined || taken.event > event) continue;
       cluster.expect(
         message.checksum !== empty.get(node),
-        `${node} took the certificate of "tea" at #${taken.event}, which is active until ${endMs} ms. At ${atMs} ms it sent the checksum of an empty database`,
+        `${node} got the certificate of "tea" at #${taken.event}, which is active until ${endMs} ms. At ${atMs} ms it sent the checksum of an empty database`,
         act,
+        taken === brought
+          ? "Keep a certificate and call output('changed', …) also if you never had its item, and also if you are no retention site. Until ACTIVE_MS are over, it spreads from every site."
+          : undefined,
       );
     }
   },

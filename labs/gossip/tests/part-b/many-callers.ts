@@ -6,6 +6,7 @@ import type { AntiEntropy } from '../../contract.ts';
 import { RULES_OF_REPLICAS } from '../replica-rules.ts';
 import { lastChange, replicas, write } from '../replicas.ts';
 import { cycles } from '../sites.ts';
+import { mixAnUpdate } from './mixed-update.ts';
 
 /** All of so many sites draw different partners less than once in ten million runs. */
 const SITES = 20;
@@ -51,5 +52,6 @@ export const manyCallers = labTest<AntiEntropy>({
         );
       }
     }
+    await mixAnUpdate(subject);
   },
 });

@@ -75,6 +75,33 @@ async function tellItBack(subject: Subject<Gossip>, seed: number): Promise<void>
   }
 }
 
+/** A site draws its first partner again with a probability of 1/3. Right code never does so in 64 tries with one of 5e-12. */
+const SHORT_RUMOURS = 16;
+
+/** Each site begins a rumour in each cycle, and tells it twice. */
+async function tellItTwice(subject: Subject<Gossip>, seed: number): Promise<void> {
+  const cluster = sites(subject, SITES, { seed });
+  const manner: Manner = { ...TIRELESS, k: 2 };
+  const told = cluster.nodes.flatMap((site) =>
+    Array.from({ length: SHORT_RUMOURS }, (_, cycle) => {
+      const rumour = `news ${cycle} of ${site}`;
+      cluster.request(site, { kind: 'tell', rumour, manner }, { atMs: cycles(cycle + 0.5) });
+      return { site, rumour };
+    }),
+  );
+  await cluster.runFor(cycles(SHORT_RUMOURS + 1.5));
+  const contacts = cluster.sent(isRumour);
+  const pairs = told.map(({ site, rumour }) =>
+    contacts.filter(({ node, message }) => node === site && message.rumour === rumour),
+  );
+  cluster.expect(
+    pairs.some(([first, second]) => first?.to === second?.to),
+    `${SITES} sites began ${told.length} rumours, and the second partner of a rumour was never the first one again. With random draws from ${SITES - 1} peers, that happens about ${Math.round(told.length / (SITES - 1))} times`,
+    pairs.at(-1)?.at(-1),
+    'Draw each partner from all peers, also from those that you have told the rumour: sample(this.random, this.peers, 1). The tables of the paper count those contacts, too.',
+  );
+}
+
 export const partnersOfRumours: LabTest = labTest<Gossip>({
   id: 'A10',
   title: 'a site draws the partners for a rumour from all of its peers',
@@ -102,6 +129,7 @@ export const partnersOfRumours: LabTest = labTest<Gossip>({
     expectAllChosen(cluster, contacts);
     expectRepeatedPartners(cluster, contacts);
     await tellItBack(subject, seed);
+    await tellItTwice(subject, seed);
   },
 });
 
