@@ -107,3 +107,8 @@ it('shows the changes of the few requests that shrinking has left', async () => 
   const { text } = await reportOf('crdts', 'decrement-lowers-the-entry', 'A10');
   expect(text).toMatch(/c2 was asked count\(by -1\) as r\d: state\.up\.c2 = -1/);
 });
+
+it('shows the server’s step behind a cited answer', async () => {
+  const { text } = await reportOf('primary-backup', 'one-number-for-all-keys', 'D7');
+  expect(text).toMatch(/s\d got keep\(key y, held \{version \{1, c1\}/);
+});

@@ -93,7 +93,7 @@ export function storyOf(
   // The last event of a stall or an endless loop shows no wrong value.
   const beside = ['stalled', 'runaway'].includes(violation.kind)
     ? []
-    : sideStepsOf(shown, trace, kind);
+    : sideStepsOf(shown, named, trace, kind);
   const said = findingOf(violation);
   const suspects = violation.kind === 'runaway' ? [] : suspectsOf(shown, trace, said);
   const added = [

@@ -11,9 +11,10 @@ const SHORT_RUN = 14;
 /** Shrinking leaves out needless requests, so at most this many are all shown. */
 const FEW_REQUESTS = 3;
 
-/** The events to add to those that a story shows. */
+/** The events to add to those that a story shows. `cited` are the events that the violation's sentence names. */
 export function sideStepsOf(
   shown: readonly TraceEvent[],
+  cited: readonly TraceEvent[],
   trace: Trace,
   kind: TestKind,
 ): readonly TraceEvent[] {
@@ -24,14 +25,21 @@ export function sideStepsOf(
       event.n <= end.n && !isBeside(event) && (event.kind !== 'start' || event.incarnation > 0),
   );
   if (kind === 'exhaustive' && steps.length <= SHORT_RUN) return steps;
-  // A node that answers a request may only pass on what the sender of its message has computed.
-  const passesOn = end.kind === 'message' && end.effects.some((effect) => effect.do === 'respond');
-  const sender = shown.filter(({ n }) => passesOn && n === end.cause[0]);
+  const sender = shown.filter(({ n }) => passesOn(end) && n === end.cause[0]);
   const earlier = [end, ...sender].flatMap(
     (event) => earlierDeliveryOf(event, trace) ?? lastChangeOfEntries(event, steps) ?? [],
   );
   const requests = steps.filter((event) => event.kind === 'request');
-  return requests.length <= FEW_REQUESTS ? [...earlier, ...requests] : earlier;
+  return [
+    ...earlier,
+    ...cited.filter(passesOn).flatMap(({ cause }) => trace.eventAt(cause[0]) ?? []),
+    ...(requests.length <= FEW_REQUESTS ? requests : []),
+  ];
+}
+
+/** A node that answers a request may only pass on what the sender of its message has computed. */
+function passesOn({ kind, effects }: TraceEvent): boolean {
+  return kind === 'message' && effects.some((effect) => effect.do === 'respond');
 }
 
 /** The last earlier event in the life of a node that changed one of the same entries. A plain field, such as a clock, changes too often. */
