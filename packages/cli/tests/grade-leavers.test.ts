@@ -188,7 +188,9 @@ test('forget says what a group keeps, and gives no advice that loses its work or
   write('times.csv', 'student,time\naliddell,2026-10-07T12:00Z\n');
   const said = await grade('forget', 's1002', '--yes');
   expect(said).toContain('it stays under that name, because it also belongs to the others');
-  expect(said).toContain('times.csv still has s1002. Unless s1004 has a line, write s1004 there');
+  expect(said).toContain(
+    'times.csv still has s1002 as aliddell. Unless s1004 has a line, write s1004 there',
+  );
   expect(said).not.toContain('Take their files out');
   expect(said).toContain('The round no longer has their line of the roster.');
 });
@@ -282,5 +284,66 @@ test('students without a number are not taken for one person', async () => {
   write('roster.csv', 'student,name,sis id\nalice,Alice Liddell,N/A\nbob,Bob Marsh,N/A\n');
   await grade('override', 'alice', '0', '--why', 'copied');
   write('roster.csv', 'student,name,sis id\nbob,Bob Marsh,N/A\n');
+  expect(await grade('report')).toContain('Decision 1 has no effect');
+});
+
+test('a file stays with a student who gets another name and id, and forget deletes it', async () => {
+  const { write, grade, gradeIn, read, holding } = await classOf('followed', BOB);
+  await gradeIn('mended', 'forget', '--whole-round', '--yes');
+  write('roster.csv', 'student,name,email\ns1002,Alice,a@u.example\nbob,Bob,b@u.example\n');
+  await grade('comment', 's1002', 'Well done.');
+  write('roster.csv', 'student,name,sis id\nah,Mrs Hargreaves,s1002\nbob,Bob,s1003\n');
+  expect(await grade('report')).toMatch(/earlier roster: alice for ah\.[^]*2 of 2 students have/);
+  expect(read('reports/students/ah/report.html')).toContain('Well done.');
+  expect(await grade('forget', 'ah', '--yes')).toMatch(/1 hand-in.* 1 decision/);
+  expect(holding('a@u.example')).toEqual([]);
+});
+
+test('forget refuses a name that a student has and another had', async () => {
+  const { roster, grade } = await classOf('two-ids', ALICE, BOB);
+  roster('s1009,Alice Liddell,,', BOB);
+  expect(await grade('forget', 'Alice Liddell', '--yes')).toBe(
+    'Alice Liddell may be s1009, or s1002, who has left the roster.',
+  );
+});
+
+test('a report does not give up the file of a student who may only have a new login', async () => {
+  const { roster, grade } = await classOf('new-login', ALICE, BOB);
+  roster('s1009,Alice Liddell,,', BOB);
+  expect(await grade('report')).toContain(
+    'alice may be of s1002 (Alice Liddell), who has left the roster, or of s1009.',
+  );
+});
+
+test('a report says that a waiting file is of a group that the roster has lost', async () => {
+  const { roster, grade } = await classOf('ungrouped', CEM, BOB);
+  roster(`${CEM},alice`, 's1005,Di Prince,,,alice', BOB);
+  await grade('report');
+  roster(CEM, 's1005,Di Prince,,', BOB);
+  expect(await grade('report')).toContain('alice was the group of s1004 and s1005');
+});
+
+test.each([
+  ['a login', 'wchen,Wei Chen,w@u.example,s1', 'wchen,Wendy Chen,y@u.example,s9'],
+  ['a row number', '1,Wei Chen,w@u.example,', '1,Wendy Chen,y@u.example,\n2,Wei Chen,w@u.example,'],
+])('a report warns of a decision about %s that another student has now', async (how, was, now) => {
+  const { write, grade } = await classOf(`reused ${how}`, BOB);
+  const id = was.split(',')[0] ?? '';
+  write('roster.csv', `student,name,email,sis id\n${was}\n`);
+  await grade('override', id, '0', '--why', 'copied');
+  write('roster.csv', `student,name,email,sis id\n${now}\n`);
+  expect(await grade('report')).toContain(
+    `The id ${id} was that of Wei Chen, and is now that of Wendy Chen, who gets decision 1.`,
+  );
+});
+
+test('a decision follows nobody if two students have had its id', async () => {
+  const { write, grade } = await classOf('two-owners', BOB);
+  const roster = (line: string) => write('roster.csv', `student,name,email\n${line}\n`);
+  roster('wchen,Wei Chen,w@u.example');
+  await grade('comment', 'wchen', 'Please see me.');
+  roster('wchen,Wendy Chen,y@u.example');
+  await grade('report');
+  roster('wendy,Wendy Chen,y@u.example');
   expect(await grade('report')).toContain('Decision 1 has no effect');
 });

@@ -1,5 +1,6 @@
 import type { HandIn } from '../class/records.ts';
 import { matchDoubts } from './match-doubts.ts';
+import { PersonIndex } from './same-person.ts';
 import { keyOf, StudentIndex } from './student-index.ts';
 import type { Student } from './roster.ts';
 
@@ -30,7 +31,7 @@ export interface Unclaimed {
  * Matches hand-ins with students: by `belongsTo`, which a person has set, else by the platform's data (number, email, login, name).
  * Letter case does not matter. If two students share a name, it matches neither.
  *
- * @param seen the lines of the round's earlier rosters: a namesake may have left
+ * @param seen the lines of the round's earlier rosters: a student may have had another name, and a namesake may have left
  */
 export function attribute(
   handIns: readonly HandIn[],
@@ -47,6 +48,7 @@ export function attribute(
       belongsTo === undefined ? [] : [[keyOf(student), belongsTo] as const],
     ),
   );
+  const earlierOwnersOf = byEarlierLines(parties, seen);
   const doubtAbout = matchDoubts(handIns, students, seen);
   const byMembers = new Map<readonly Student[], HandIn[]>();
   const unclaimed: Unclaimed[] = [];
@@ -60,7 +62,8 @@ export function attribute(
       });
       continue;
     }
-    const owners = belongsTo === undefined ? ownersOf(handIn) : index.find(belongsTo, undefined);
+    const today = belongsTo === undefined ? ownersOf(handIn) : index.find(belongsTo, undefined);
+    const owners = today.length > 0 ? today : earlierOwnersOf(handIn, belongsTo);
     const [members, other] = owners;
     if (members === undefined || other !== undefined) {
       const why =
@@ -100,6 +103,23 @@ function acrossNames(
   return (handIn) => {
     const owners = index.ownersOf(handIn);
     return owners.length > 0 ? owners : [...(byNumber.get(handIn.who?.brightspaceId) ?? [])];
+  };
+}
+
+/** Finds the students of a hand-in by the names that they had on earlier rosters. A name that a student who has left had, too, finds nobody. */
+function byEarlierLines(
+  parties: readonly (readonly Student[])[],
+  seen: readonly Student[],
+): (handIn: HandIn, belongsTo: string | undefined) => readonly (readonly Student[])[] {
+  const partyOf = new Map(parties.flatMap((members) => members.map((one) => [one, members])));
+  const listed = new PersonIndex(seen.length === 0 ? [] : parties.flat());
+  const index = new StudentIndex(seen.map(({ group: _group, ...line }) => [line]));
+  return (handIn, belongsTo) => {
+    const lines =
+      belongsTo === undefined ? index.ownersOf(handIn) : index.find(belongsTo, undefined);
+    const students = lines.flat().map((line) => listed.linesOf(line));
+    if (students.some(({ length }) => length === 0)) return [];
+    return [...new Set(students.flat().map((student) => partyOf.get(student) ?? []))];
   };
 }
 

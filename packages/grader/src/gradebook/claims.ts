@@ -2,10 +2,10 @@
 
 import type { HandIn } from '../class/records.ts';
 import type { Student } from './roster.ts';
-import { isSamePerson, PersonIndex } from './same-person.ts';
+import { formerNamesakes, isSamePerson, nameOf, PersonIndex } from './same-person.ts';
 import { keyOf, StudentIndex } from './student-index.ts';
 
-/** The other students of a roster to whom the hand-ins of one student may belong. */
+/** The other students to whom the hand-ins of one student may belong. */
 export interface Claims {
   /** The students whom a hand-in fits as well as this one. */
   readonly namesakesOf: (handIn: HandIn) => readonly Student[];
@@ -23,9 +23,14 @@ export function claimsTo(
   roster: readonly Student[],
   seen: readonly Student[],
 ): Claims {
-  const others = roster.filter((one) => !isSamePerson(one, student));
+  const isOther = (one: Student): boolean => !isSamePerson(one, student);
+  const others = roster.filter(isOther);
+  const rivals = [...others, ...formerNamesakes(seen, roster).filter(isOther)];
   const self = [{ ...student, group: undefined }];
-  const index = new StudentIndex([...others.map((one) => [{ ...one, group: undefined }]), self]);
+  const index = new StudentIndex([...rivals.map((one) => [{ ...one, group: undefined }]), self]);
+  // A student who seems to have left may be on the roster with a new id and email.
+  const hasLeft = others.length === roster.length;
+  const successors = others.filter((one) => hasLeft && nameOf(one) === nameOf(student));
   const lines = new PersonIndex([...seen, ...roster]);
   const groups = new Set(
     [student, ...lines.linesOf(student)].flatMap(({ group }) => (group ? keyOf(group) : [])),
@@ -33,7 +38,8 @@ export function claimsTo(
   return {
     namesakesOf: (handIn) => {
       const owners = index.ownersOf(handIn);
-      return owners.includes(self) ? owners.filter((one) => one !== self).flat() : [];
+      if (!owners.includes(self)) return [];
+      return owners.length > 1 ? owners.filter((one) => one !== self).flat() : successors;
     },
     partners: others.flatMap((one) => {
       const shared = lines.linesOf(one).find(({ group = '' }) => groups.has(keyOf(group)));

@@ -41,10 +41,12 @@ export function forgetPlan(
     readonly roster?: readonly Student[];
     /** The lines of earlier rosters. */
     readonly seen?: readonly Student[];
+    /** Those of them that this round has had. They decide whose a hand-in is, as in the round's reports. */
+    readonly seenInRound?: readonly Student[];
   },
   keep: readonly string[] = [],
 ): ForgetPlan {
-  const { parties } = attribute(kept.handIns, kept.roster);
+  const { parties } = attribute(kept.handIns, kept.roster, kept.seenInRound);
   const isNamed = ({ id }: Student): boolean => id.toLowerCase() === student.trim().toLowerCase();
   const party = parties.find(({ members }) => members.some(isNamed));
   const known = party?.members.find(isNamed);

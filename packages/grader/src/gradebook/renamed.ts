@@ -35,13 +35,20 @@ export function withCurrentIds(
     }
   }
   const listed = new PersonIndex(roster);
-  for (const line of seen.filter(({ id }) => !owners.has(keyOf(id)))) {
-    const ids = listed.linesOf(line).map(({ id }) => id);
-    if (ids.length > 0) owners.set(keyOf(line.id), new Set(ids));
+  const byLine = new Map<string, string | undefined>();
+  for (const line of seen) {
+    const [student, other] = listed.linesOf(line);
+    const then = keyOf(line.id);
+    // Several students may have had one id.
+    const isClear = other === undefined && (!byLine.has(then) || byLine.get(then) === student?.id);
+    byLine.set(then, isClear ? student?.id : undefined);
   }
   // Older decisions have the # that Brightspace writes before a username.
   const marked = new Map(roster.map(({ id }) => [`#${keyOf(id)}`, [id]]));
-  for (const { id } of roster) owners.delete(keyOf(id));
+  for (const { id } of roster) {
+    owners.delete(keyOf(id));
+    byLine.delete(keyOf(id));
+  }
   // A person may give the hand-in of a student who has left to their partner.
   const given = new Set(
     handIns.flatMap(({ student, belongsTo }) => (belongsTo === undefined ? [] : keyOf(student))),
@@ -50,6 +57,8 @@ export function withCurrentIds(
     for (const name of [email, login, sisId, moodleId, github]) given.delete(keyOf(name ?? ''));
   return decisions.map((decision) => {
     const then = keyOf(decision.student ?? '');
+    const followed = byLine.get(then);
+    if (followed !== undefined) return { ...decision, student: followed };
     if (decision.hadRoster === true && given.has(then)) return decision;
     const [id, other] = owners.get(then) ?? marked.get(then) ?? [];
     return id === undefined || other !== undefined ? decision : { ...decision, student: id };

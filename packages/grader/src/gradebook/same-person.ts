@@ -6,17 +6,37 @@ import { keyOf } from './student-index.ts';
 /** A university or a platform gives each of these numbers to one person, for good. */
 const NUMBERS = ['sisId', 'canvasId', 'moodleId'] as const;
 
-/** A roster may have `N/A` or 0 for each student without a number. */
-const isNumber = (cell = ''): boolean => /[1-9]/.test(cell);
+/** A roster may have one of these in the cell of each student who lacks a number or an email. */
+const PLACEHOLDER = /^(#?n\/?a|none|null|unknown|tbd|0*|\?+)$/i;
+
+const isGiven = (cell: string | undefined): cell is string => !PLACEHOLDER.test(cell ?? '');
 
 /** Numbers of different columns may be equal by chance, so they count only with the same name. */
 export function isSamePerson(one: Student, other: Student): boolean {
   if (keyOf(one.id) === keyOf(other.id)) return true;
-  if (one.email !== undefined && keyOf(one.email) === keyOf(other.email ?? '')) return true;
-  const common = NUMBERS.filter((key) => isNumber(one[key]) && isNumber(other[key]));
+  if (isGiven(one.email) && keyOf(one.email) === keyOf(other.email ?? '')) return true;
+  const common = commonNumbers(one, other);
   if (common.length > 0 && common.every((key) => one[key] === other[key])) return true;
+  if (hasIdOf(one, other) || hasIdOf(other, one)) return true;
   const own = identifiersOf(one);
   return identifiersOf(other).some((name) => own.includes(name)) && nameOf(one) === nameOf(other);
+}
+
+/** Whether two lines have numbers of the same columns, and all of those differ. */
+export function hasOtherNumbers(one: Student, other: Student): boolean {
+  const common = commonNumbers(one, other);
+  return common.length > 0 && common.every((key) => one[key] !== other[key]);
+}
+
+function commonNumbers(one: Student, other: Student): readonly (typeof NUMBERS)[number][] {
+  return NUMBERS.filter((key) => isGiven(one[key]) && isGiven(other[key]));
+}
+
+/** Whether a line has the id of another in a column that the other's roster lacks. */
+function hasIdOf(line: Student, other: Student): boolean {
+  return (['email', 'login', 'sisId', 'moodleId'] as const).some(
+    (key) => other[key] === undefined && keyOf(line[key] ?? '') === keyOf(other.id),
+  );
 }
 
 /** The words of a student's name, whatever their order. */
@@ -47,8 +67,7 @@ export class PersonIndex {
 }
 
 function identifiersOf({ id, email, login, sisId, canvasId, moodleId, github }: Student): string[] {
-  const all = [id, email, login, sisId, canvasId, moodleId, github];
-  return all.filter((name) => name !== undefined).map(keyOf);
+  return [id, ...[email, login, sisId, canvasId, moodleId, github].filter(isGiven)].map(keyOf);
 }
 
 /**

@@ -52,7 +52,10 @@ export async function sayWhatIsLeft(
     heir === undefined
       ? 'Remove that line.'
       : `Unless ${heir.id} has a line, write ${heir.id} there, or the group’s hand-in loses its time.`;
-  for (const file of times) warn(`${desk.shown(file)} still has ${student}. ${remedy}`);
+  for (const { file, name } of times) {
+    const named = name === student ? student : `${student} as ${name}`;
+    warn(`${desk.shown(file)} still has ${named}. ${remedy}`);
+  }
   const how = heir === undefined ? 'as having handed in nothing' : 'with their group’s score';
   if (isListed)
     warn(
@@ -66,16 +69,19 @@ async function timesNaming(
   { lines = [], handIns }: ForgetPlan,
   options: RulesOptions,
   context: Context,
-): Promise<readonly string[]> {
+): Promise<readonly { readonly file: string; readonly name: string }[]> {
   const { readHandInFacts, studentsNamed } = await import('@netsplit/grader');
   const own = [...lines, ...handIns.map(({ student }) => ({ id: student, name: student }))];
   const isOwn = (name: string): boolean =>
     own.some((line) => studentsNamed(name, [], [{ ...line, group: undefined }]).length > 0);
   // Only the names matter, so any zone will do.
-  const hasLine = (file: string): boolean =>
-    readHandInFacts(file, { timeZone: 'UTC' }).some(({ name, students = [] }) =>
-      [name, ...students].some(isOwn),
-    );
+  const nameIn = (file: string): string | undefined =>
+    readHandInFacts(file, { timeZone: 'UTC' })
+      .flatMap(({ name, students = [] }) => [name, ...students])
+      .find(isOwn);
   const { times } = ruleFiles(options, context.desk.cwd);
-  return [...(times === undefined ? [] : [times]), ...replacedTimes(options)].filter(hasLine);
+  return [...(times === undefined ? [] : [times]), ...replacedTimes(options)].flatMap((file) => {
+    const name = nameIn(file);
+    return name === undefined ? [] : { file, name };
+  });
 }

@@ -48,9 +48,10 @@ export async function planFor(
   const isKnown = studentsNamed(name, handIns, roster).length > 0;
   const id = isKnown ? (await studentNamed(name, round, handIns, roster)).id : name;
   const decisions = await store.decisions(round);
-  const plan = forgetPlan(id, { handIns, decisions, seen, ...(roster && { roster }) }, keep);
-  const ids = new Set(plan.lines?.map((line) => line.id));
   const own = await seenStudents(store, round);
+  const kept = { handIns, decisions, seen, seenInRound: own, ...(roster && { roster }) };
+  const plan = forgetPlan(id, kept, keep);
+  const ids = new Set(plan.lines?.map((line) => line.id));
   const isRemembered = own.some((line) => ids.has(line.id));
   // A misspelt name must not delete words from comments.
   const isMentioned = isKnown && plan.mentions?.some(({ texts }) => texts.length > 0) === true;

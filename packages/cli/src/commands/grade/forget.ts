@@ -12,6 +12,7 @@ import { count } from '../../terminal/count.ts';
 import type { Terminal } from '../../terminal/terminal.ts';
 import { sayWhatIsLeft, writeOwnFiles } from './after-forgetting.ts';
 import { otherRoundsOf, planFor } from './forget-plan.ts';
+import { expectNoFormerNamesake } from './left-students.ts';
 import { namedStudents, storeNamedStudents, WHOSE } from './named-students.ts';
 import { asInLastReports } from './report.ts';
 import { copiesOf } from './round-rules.ts';
@@ -133,6 +134,7 @@ async function forgetOne(
   const { terminal } = context;
   const warn = (text: string): void => terminal.say(terminal.colours.yellow(text));
   const listed = await rosterFor(options, context);
+  await expectNoFormerNamesake(student, store, round, listed);
   const lines = await namedStudents(store, listed, options, context);
   const plan = await planFor(student, store, round, listed, lines, options.keep);
   if (!plan.hasData && plan.kept.length === 0)

@@ -1,6 +1,6 @@
 // Tells the instructor that a name or a file is of a student who has left the roster.
 
-import type { ClassStore, Gradebook, KeptRound, Student } from '@netsplit/grader';
+import type { ClassStore, Gradebook, HandIn, KeptRound, Student } from '@netsplit/grader';
 import type { Context } from '../../command.ts';
 import { InputError } from '../../errors.ts';
 import { WHOSE } from './named-students.ts';
@@ -25,6 +25,24 @@ export async function expectNotLeft(
   );
 }
 
+/** @throws {InputError} if a name is that of a student on the roster, and also of one who has left. An id means one student. */
+export async function expectNoFormerNamesake(
+  name: string,
+  store: ClassStore,
+  round: KeptRound,
+  roster: readonly Student[] = [],
+): Promise<void> {
+  const { formerStudentSearch, seenInClass, studentsNamed } = await import('@netsplit/grader');
+  const [listed] = studentsNamed(name, [], roster);
+  if (listed === undefined || listed.id.toLowerCase() === name.trim().toLowerCase()) return;
+  const left = formerStudentSearch([], roster, await seenInClass(store, round))(name);
+  if (left === undefined) return;
+  throw new InputError(
+    `${name} may be ${listed.id}, or ${left.id}, who has left the roster.`,
+    'Name the student by that id.',
+  );
+}
+
 /** Says what to do with the waiting files of students who have left. */
 export async function sayFilesOfLeft(
   book: Gradebook,
@@ -42,6 +60,13 @@ export async function sayFilesOfLeft(
   let told = 0;
   for (const [name, handIn] of new Map(waiting.map((one) => [one.student, one]))) {
     const left = search(name);
+    const members = left === undefined ? lostGroup(handIn, seen, roster) : [];
+    if (members.length > 0) {
+      terminal.say(
+        `${name} was the group of ${members.join(' and ')}, and the roster has no such group now. To keep their work, give them that group again.`,
+      );
+      if (++told === MOST_TOLD) return;
+    }
     if (left === undefined) continue;
     const { partners, namesakesOf } = claimsTo(left, roster, seen);
     const [partner] = partners;
@@ -54,8 +79,19 @@ export async function sayFilesOfLeft(
     terminal.say(
       namesakes.length === 0
         ? `${name} is of ${who}. ${advice}`
-        : `${name} may be of ${who}, or of ${namesakes.join(' or ')}. If it is of ${left.id}, write nobody into ${WHOSE}.`,
+        : `${name} may be of ${who}, or of ${namesakes.join(' or ')}. Write its student into ${WHOSE}, or nobody if that student has left.`,
     );
     if (++told === MOST_TOLD) return;
   }
+}
+
+/** The ids of the students whose group on an earlier roster had the name of a hand-in, if today's roster lacks that group. */
+function lostGroup(
+  { student, who }: HandIn,
+  seen: readonly Student[],
+  roster: readonly Student[],
+): readonly string[] {
+  const name = (who?.name ?? student).toLowerCase();
+  const isMember = ({ group }: Student): boolean => group?.toLowerCase() === name;
+  return roster.some(isMember) ? [] : [...new Set(seen.filter(isMember).map(({ id }) => id))];
 }

@@ -1,7 +1,7 @@
 import { availableParallelism, userInfo } from 'node:os';
 import { resolve } from 'node:path';
 import { workTitles } from '@netsplit/course';
-import type { ClassStore, HandIn, KeptRound, Student, Verdict } from '@netsplit/grader';
+import type { ClassStore, HandIn, KeptRound, StudentGrade, Verdict } from '@netsplit/grader';
 import type { Command } from 'commander';
 import { shellWord } from '@netsplit/harness/shell-word';
 import { type Context, examples, type Finish } from '../../command.ts';
@@ -79,8 +79,9 @@ async function regrade(
     const named =
       student === undefined ? undefined : await studentNamed(student, round, handIns, rules.roster);
     const tests = options.tests?.map((id) => idOfTest(id, round));
-    const candidates = await candidatesOf(named, handIns, rules.roster, options.errors === true);
     const { students } = await gradebookFor(store, round, rules, lab, context);
+    const own = named && students.find((grade) => grade.student.id === named.id);
+    const candidates = candidatesOf(own, handIns, options.errors === true);
     const counted = students.flatMap(({ student: { id }, attempt }) =>
       attempt !== undefined && (named === undefined || named.id === id) ? attempt.handIn : [],
     );
@@ -193,16 +194,15 @@ function idOfTest(typed: string, { round }: KeptRound): string {
 }
 
 /** The latest hand-in of a student, or of each student. After errors of the grader, an earlier one may count once it is graded. */
-async function candidatesOf(
-  student: Student | undefined,
+function candidatesOf(
+  student: StudentGrade | undefined,
   handIns: readonly HandIn[],
-  roster: readonly Student[] | undefined,
   isForErrors: boolean,
-): Promise<readonly HandIn[]> {
+): readonly HandIn[] {
   const readable =
     student === undefined
       ? handIns.filter(({ submission }) => submission !== '')
-      : await readableOf(student, handIns, roster);
+      : readableOf(student);
   if (isForErrors) return readable;
   if (student !== undefined) return readable.slice(-1);
   return [...new Map(readable.map((handIn) => [handIn.student, handIn])).values()];
@@ -222,15 +222,8 @@ function submissionsOf(
 }
 
 /** @throws {InputError} if the student has only hand-ins that could not be read */
-async function readableOf(
-  student: Student,
-  handIns: readonly HandIn[],
-  roster: readonly Student[] | undefined,
-): Promise<readonly HandIn[]> {
-  const { attribute } = await import('@netsplit/grader');
-  const own = attribute(handIns, roster)
-    .parties.filter(({ members }) => members.some(({ id }) => id === student.id))
-    .flatMap((party) => party.handIns);
+function readableOf({ student, attempts }: StudentGrade): readonly HandIn[] {
+  const own = attempts.map(({ handIn }) => handIn);
   const readable = own.filter(({ submission }) => submission !== '');
   const problem = own.at(-1)?.problem;
   if (readable.length > 0 || problem === undefined) return readable;

@@ -140,10 +140,13 @@ export async function writeRoundReports(
     anonymised,
     capWarnings,
     changesSinceReports,
+    earlierNameWarnings,
     intakeWarning,
     rememberRoster,
+    reusedIdWarnings,
     scoresToKeep,
     seenInClass,
+    seenStudents,
     takeOverAnswers,
     writeReports,
   } = await import('@netsplit/grader');
@@ -163,7 +166,12 @@ export async function writeRoundReports(
     await takeOverAnswers(store, round);
   }
   const named = await gradebookFor(store, round, rules, lab, context);
-  for (const warning of capWarnings(named))
+  const seen = await seenStudents(store, round);
+  const isAnonymous = options.anonymous === true;
+  const ofNames = isAnonymous
+    ? []
+    : [...earlierNameWarnings(named), ...reusedIdWarnings(named, seen)];
+  for (const warning of [...capWarnings(named), ...ofNames])
     context.terminal.say(context.terminal.colours.yellow(warning));
   if (rules.facts.length > 0) {
     await store.rememberTimes(
@@ -172,7 +180,6 @@ export async function writeRoundReports(
     );
   }
   const received = await writeHandInTables(store, round, named, whose, options, context);
-  const isAnonymous = options.anonymous === true;
   const book = isAnonymous
     ? anonymised(named, secretOf(options, desk.cwd), await seenInClass(store, round))
     : named;
@@ -261,7 +268,7 @@ export function saySummary(book: Gradebook, folder: string, { terminal, desk }: 
   }
   for (const warning of timeWarnings(book)) terminal.say(yellow(warning));
   const ids = new Set(book.students.map(({ student }) => student.id.toLowerCase()));
-  for (const { decision, student } of book.rulings.overrides) {
+  for (const { decision, student } of [...book.rulings.overrides, ...book.rulings.comments]) {
     if (ids.has(student.trim().toLowerCase())) continue;
     terminal.say(
       yellow(`Decision ${decision} has no effect: the class has no student ${student}.`),
