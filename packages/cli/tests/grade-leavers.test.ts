@@ -347,3 +347,12 @@ test('a decision follows nobody if two students have had its id', async () => {
   roster('wendy,Wendy Chen,y@u.example');
   expect(await grade('report')).toContain('Decision 1 has no effect');
 });
+
+test('a report names a score that falls after it has waited for a file', async () => {
+  const { roster, write, grade } = await classOf('fallen', `${ALICE},g`, BOB, `${CEM},g`);
+  roster(BOB, `${CEM},g`);
+  expect(await grade('report')).not.toContain('lower than');
+  write('whose.csv', 'name,student\nalice,nobody\n');
+  expect(await grade('report')).toMatch(/Cem Yildiz: [\d.]+ → 0/);
+  expect(await grade('report')).not.toContain('lower than');
+});

@@ -41,9 +41,25 @@ export interface ReportChanges {
   readonly fallen: readonly FollowUp[];
 }
 
-/** The lines of a gradebook that a later comparison needs. They have the students' ids, and no other name or text. */
-export function scoresToKeep(book: Gradebook): string {
-  return linesOf(book.students.map((grade) => earlierGrade.parse(gradeRecord(grade, book))));
+/**
+ * The lines of a gradebook that a later comparison needs. They have the students' ids, and no other name or text.
+ *
+ * @param keptScores the file with the round's last result of this function
+ */
+export function scoresToKeep(book: Gradebook, keptScores?: string): string {
+  const grades = book.students.map((grade) => earlierGrade.parse(gradeRecord(grade, book)));
+  return linesOf(lastFinal(grades, keptScores));
+}
+
+/** A score that is not final is in no import file, so the platform still has the one before it. */
+function lastFinal(grades: readonly EarlierGrade[], keptScores?: string): readonly EarlierGrade[] {
+  const kept = keptScores === undefined ? [] : readGrades(keptScores, earlierGrade);
+  const final = new Map(
+    kept.filter(({ waiting }) => waiting === 0).map((grade) => [grade.student.id, grade]),
+  );
+  return grades.map((grade) =>
+    grade.waiting > 0 ? (final.get(grade.student.id) ?? grade) : grade,
+  );
 }
 
 /**
@@ -73,7 +89,7 @@ export function changesSinceReports(
 ): ReportChanges {
   const all = readGrades(join(folder, GRADES), earlierGrade);
   const { round, worth } = all[0] ?? {};
-  if (round === book.round.name) return { fallen: fallenSince(all, book) };
+  if (round === book.round.name) return { fallen: fallenSince(lastFinal(all, keptScores), book) };
   const other = round === undefined ? {} : { otherRound: round };
   const kept = keptScores === undefined ? [] : readGrades(keptScores, earlierGrade);
   if (kept[0]?.round === book.round.name)

@@ -202,7 +202,7 @@ export async function writeRoundReports(
     ...(assignment === undefined ? {} : { assignment }),
   });
   if (changes !== undefined) sayReportChanges(changes, round, folder, options, context);
-  if (isUsualFolder && scores !== undefined) writeWhole(scores, scoresToKeep(book));
+  if (isUsualFolder && scores !== undefined) writeWhole(scores, scoresToKeep(book, scores));
   if (isUsualFolder) {
     rememberOptions(options, round.round.name, context);
     await keepRoundRules(options, store, round, context);
