@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { type Edit, failuresWith, findingWith, sentencesOf } from './edited-reference.ts';
 
 const MOVABLE = 'movable-replica.ts';
+const OWNER = 'rotating-replica.ts';
 const SYNODS = 'slot-synods.ts';
 const PATIENT = 'patient-proposer.ts';
 
@@ -158,6 +159,34 @@ test.each<[string, string, Edit[], RegExp, RegExp]>([
     [[PATIENT, 'if (this.suspected.delete(other))', 'this.suspected.delete(other);']],
     /One of its timers fires only at/,
     /once for each mistake/,
+  ],
+  [
+    'E6',
+    'a used slot that is not saved',
+    [[OWNER, "save(this.disk, 'index', this.index);", '']],
+    /r1 crashed at #\d+, and then gave slot 1 to .* It had used that slot/,
+    /^Save your next unused slot/,
+  ],
+  [
+    'E15',
+    'a skip that is not saved',
+    [[OWNER, "crash.\n    save(this.disk, 'index', this.index);", 'crash.']],
+    /r2 passed that slot at #\d+, before any time-out could end/,
+    /^Save your next unused slot/,
+  ],
+  [
+    'E6',
+    'a vote that is dropped when its slot is applied',
+    [[OWNER, 'const slot = this.applied;', '$& this.keep(slot, { promised: 0, vote: null });']],
+    /r1 counted its own vote for slot 1, .* its promise named no vote/,
+    /Keep it after you have applied the slot/,
+  ],
+  [
+    'D19',
+    'clients that are forgotten at a change',
+    [[MOVABLE, 'this.since = this.applied;', '$& this.latest.clear();']],
+    /it is the same command, sent again/,
+    /^A client sends a command again under its old number/,
   ],
 ])('%s names %s', async (id, _, edits, sentence, advice) => {
   const finding = await findingWith('paxos', edits, id);

@@ -30,6 +30,7 @@ export const firstSlotMisstep: Explainer<ReplicatedLog> = (cluster, { kind, even
       lowerVote,
       raisedBallot,
       hiddenVote,
+      hiddenOwnVote,
       noFirstPhase,
       wrongProposal,
     ]) {
@@ -157,6 +158,24 @@ const hiddenVote: Check = (promise, earlier, cluster) => {
   };
 };
 
+/** An owner needs no message for its own vote. It has counted that vote if it applies its command with too few others. */
+const hiddenOwnVote: Check = ({ kind, sender, slot, named, act }, earlier, cluster) => {
+  const asked = sentBy(earlier, sender, 'accept').find((one) => one.ballot === 0);
+  if (kind !== 'promise' || named !== null || asked === undefined) return undefined;
+  const applied = cluster
+    .outputs('applied')
+    .find(({ node, data, event }) => node === sender && data.slot === slot && event < act.event);
+  if (applied === undefined) return undefined;
+  const before = earlier.filter((one) => one.act.event <= applied.event);
+  const isCounted = votersIn(before, 0).size === majority(cluster.nodes.length);
+  if (!isCounted || before.some(({ ballot }) => ballot > 0)) return undefined;
+  return {
+    sentence: `${sender} counted its own vote for slot ${slot}, and applied ${asked.value} at #${applied.event}. At #${act.event} its promise named no vote`,
+    advice:
+      'Save your own vote like any other, and read it in onStart. Keep it after you have applied the slot: a revoker may not know the chosen value. A promise names that vote, or you send the chosen value instead.',
+  };
+};
+
 /** A revoker asks for votes in a slot in which it has asked for no promise. */
 const noFirstPhase: Check = ({ kind, ballot, sender, slot, value, act }, earlier, cluster) => {
   if (kind !== 'accept' || sender === ownerOf(slot, replicasOf(cluster.nodes))) return undefined;
@@ -249,7 +268,7 @@ function tooFewVotes(
       : '';
   return {
     sentence: `A majority voted for ${right} in slot ${slot}. In no ballot did a majority vote for ${wrong}`,
-    advice: `Find the first replica that took ${wrong} for chosen. That needs the votes of a majority in one ballot: promises are no votes, and your own vote may have lost. When a message names the chosen value, take that value.${skip}`,
+    advice: `Find the first replica that took ${wrong} for chosen. That needs the votes of a majority in one ballot: promises are no votes, a late vote counts only for the ballot that it names, and your own vote may have lost. When a message names the chosen value, take that value.${skip}`,
   };
 }
 

@@ -65,9 +65,12 @@ const acceptedChange = labTest<ReplicatedLog>({
 const ALWAYS_SAVE =
   'In this scene r4 has missed the change that makes it a member. The leaders count its answers, and it restarts. Save each promise and each vote before you send it, also if you take yourself for no member.';
 
+const KEEP_THE_PROMISE =
+  'In this scene r4 promises a ballot of r5, and then learns of the change that has made it a member. r5 has counted that promise. A change of the members ends no promise.';
+
 /** r1, r4 and r5 are the members, and r1 leads with the promise of r4. Only r4 has missed the change. */
-function unawareMember(subject: Subject<ReplicatedLog>): ByHand {
-  const invariants = lawsWith(ALWAYS_SAVE);
+function unawareMember(subject: Subject<ReplicatedLog>, advice = ALWAYS_SAVE): ByHand {
+  const invariants = lawsWith(advice);
   const hand = new ByHand(subject.cluster({ ...spec, invariants, isByHand: true }));
   hand.wakeUntilSent('r1');
   hand.roundTrip('r1', 'r2', 'r5');
@@ -97,7 +100,7 @@ function chooseWithR4(hand: ByHand, client: string, leader: string): void {
 
 const unawareSaves = labTest<ReplicatedLog>({
   id: 'D34',
-  title: 'a member that has missed its change keeps its promise and its vote after a restart',
+  title: 'a member that has missed its change keeps its promise and its vote, also after a restart',
   reading,
   guide: 'First make D1 and D2 pass.',
   run: async (subject) => {
@@ -113,6 +116,15 @@ const unawareSaves = labTest<ReplicatedLog>({
     promised.restart('r4');
     chooseWithR4(promised, 'c2', 'r1');
     chooseWithR4(promised, 'c3', 'r5');
+
+    const informed = unawareMember(subject, KEEP_THE_PROMISE);
+    leadWithR5(informed);
+    // r4 says how far it is, and gets the change.
+    informed.wake('r5', HEARTBEAT_MS);
+    informed.roundTrip('r5', 'r4');
+    informed.roundTrip('r5', 'r4');
+    chooseWithR4(informed, 'c2', 'r1');
+    chooseWithR4(informed, 'c3', 'r5');
   },
 });
 

@@ -1,6 +1,6 @@
 // Part D: five members become three, and three become five.
 
-import { labTest, type LabTest } from '@netsplit/harness';
+import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { ReplicatedLog } from '../../contract.ts';
 import { HEARTBEAT_MS } from '../../given.ts';
 import { ByHand, expectAnAnswer } from '../by-hand.ts';
@@ -50,32 +50,48 @@ export const fewerMembers: LabTest = labTest<ReplicatedLog>({
 const AFTER_GROWTH =
   'In this scene r3 gets the promises of r2 and r3, which are no majority of the five new members. Ask for promises after every change, also after one that removes no member.';
 
+const TWO_PROMISES =
+  'In this scene r3 asks for promises after the change, and only r2 answers. Two are a majority of the first members, and none of five. Compare with a majority of the present members, in phase 1 as in phase 2.';
+
+/** All five replicas are members, and three of them have chosen b. r3 leads r2, and has had the change chosen again. */
+function twoOfFive(subject: Subject<ReplicatedLog>, advice: string): ByHand {
+  const invariants = lawsWith(advice);
+  const hand = new ByHand(
+    subject.cluster({ nodes: NODES, invariants, network: { delayMs: 5 }, isByHand: true }),
+  );
+  // r1 and r2 choose the change. Then r1, r4 and r5 choose b, and only r1 knows that.
+  hand.wake('r1');
+  hand.roundTrip('r1', 'r2');
+  askOnce(hand, 'c1', 'r1', { kind: 'members', replicas: FIVE });
+  hand.roundTrip('r1', 'r2');
+  hand.wake('r1', HEARTBEAT_MS);
+  hand.roundTrip('r1', 'r4', 'r5');
+  askOnce(hand, 'c2', 'r1', append('x', 'b'));
+  hand.roundTrip('r1', 'r4', 'r5');
+  hand.wake('r3', ALONE_MS);
+  hand.roundTrip('r3', 'r2');
+  hand.roundTrip('r3', 'r2');
+  return hand;
+}
+
+/** r3 is asked for c, and reaches r4 with nothing but its proposal. */
+function meetAVoter(hand: ByHand): void {
+  hand.lose('r3', 'r4');
+  askOnce(hand, 'c3', 'r3', append('x', 'c'));
+  hand.roundTrip('r3', 'r2', 'r4');
+}
+
 export const moreMembers: LabTest = labTest<ReplicatedLog>({
   id: 'D27',
   title: 'a leader needs new promises after a change that only adds members',
   reading: { work: 'lamport-2001', section: '§3' },
   guide: AFTER_GROWTH,
   run: async (subject) => {
-    const spec = { nodes: NODES, network: { delayMs: 5 } };
-    await expectAnAnswer(subject.cluster(spec));
-    const hand = new ByHand(
-      subject.cluster({ ...spec, invariants: lawsWith(AFTER_GROWTH), isByHand: true }),
-    );
-    // r1 and r2 choose the change. Then r1, r4 and r5 choose b, and only r1 knows that.
-    hand.wake('r1');
-    hand.roundTrip('r1', 'r2');
-    askOnce(hand, 'c1', 'r1', { kind: 'members', replicas: FIVE });
-    hand.roundTrip('r1', 'r2');
-    hand.wake('r1', HEARTBEAT_MS);
-    hand.roundTrip('r1', 'r4', 'r5');
-    askOnce(hand, 'c2', 'r1', append('x', 'b'));
-    hand.roundTrip('r1', 'r4', 'r5');
-    // r3 leads r2, has the change chosen again, and meets r4.
-    hand.wake('r3', ALONE_MS);
-    hand.roundTrip('r3', 'r2');
-    hand.roundTrip('r3', 'r2');
-    hand.lose('r3', 'r4');
-    askOnce(hand, 'c3', 'r3', append('x', 'c'));
-    hand.roundTrip('r3', 'r2', 'r4');
+    await expectAnAnswer(subject.cluster({ nodes: NODES, network: { delayMs: 5 } }));
+    meetAVoter(twoOfFive(subject, AFTER_GROWTH));
+    const renewed = twoOfFive(subject, TWO_PROMISES);
+    renewed.wake('r3', HEARTBEAT_MS);
+    renewed.roundTrip('r3', 'r2');
+    meetAVoter(renewed);
   },
 });

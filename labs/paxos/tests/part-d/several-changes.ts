@@ -2,12 +2,13 @@
 
 import type { LabTest } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
-import { HEARTBEAT_MS, type Members } from '../../given.ts';
+import { HEARTBEAT_MS, type Members, ROUND_TRIP_MS } from '../../given.ts';
 import {
   ANSWER_WITHIN_MS,
   append,
   appliersOf,
   doneWith,
+  get,
   getDone,
   lastHeardBy,
   type LogCluster,
@@ -15,6 +16,7 @@ import {
   restart,
   told,
 } from '../log-cluster.ts';
+import { logLaws } from '../log-laws.ts';
 import { type Led, sceneTest, type Tested } from '../scene-test.ts';
 import { ALONE_MS, connectOnly, favour, finish, runAtMost } from '../steering.ts';
 import { FIVE, nodesWith, OLD, SPARE } from './nodes.ts';
@@ -70,6 +72,31 @@ async function expectNoAnswerOfAReplacedLeader({
   );
 }
 
+/**
+ * Three of five new members may promise, and the third crashes before it asks for the slots that it lacks. If the change is
+ * answered, three members have the log, so any two may be switched off.
+ */
+async function expectALogAtThreeOfFive({ cluster, leader, second, third }: Led): Promise<void> {
+  crash(cluster, third);
+  await getDone(cluster, 'c1', append('x', 'b'));
+  const change = members(...FIVE);
+  const asked = cluster.request('c1', change);
+  await runAtMost(cluster, ALONE_MS, () => appliersOf(cluster, change).size > 0);
+  await cluster.runFor(ROUND_TRIP_MS);
+  const before = cluster.eventCount;
+  cluster.restart('r4');
+  const isReached = (): boolean =>
+    cluster.delivered(({ node, from, event }) => node === 'r4' && from !== 'c1' && event > before)
+      .length > 0;
+  await runAtMost(cluster, ALONE_MS, isReached);
+  crash(cluster, 'r4');
+  await runAtMost(cluster, 2 * ALONE_MS, () => asked.answered);
+  if (!asked.answered) return;
+  crash(cluster, leader, second);
+  await restart(cluster, third, ...SPARE);
+  await doneWith(cluster, cluster.request('c2', get('x')));
+}
+
 const aMajorityOfTheNew = sceneTest(
   {
     id: 'D18',
@@ -103,6 +130,7 @@ const aMajorityOfTheNew = sceneTest(
     }
     await expectNoAnswerOfHalf(await begin());
     await expectNoAnswerOfAReplacedLeader(await begin());
+    await expectALogAtThreeOfFive(await begin());
   },
 );
 
@@ -113,7 +141,8 @@ const replacedChange = sceneTest(
     guide:
       'The members of the first change may be switched off by now. Before you answer a copy, ask whether a majority of the present members has the log up to the latest change.',
   },
-  withOneClient,
+  // The guide is about a missing answer, so a broken rule keeps its own advice.
+  (tested) => withOneClient({ ...tested, invariants: logLaws }),
   async (begin) => {
     const { cluster } = await begin();
     cluster.restart('r4');

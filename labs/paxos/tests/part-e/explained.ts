@@ -6,6 +6,7 @@ import { duellingRevokers } from '../causes/duelling-revokers.ts';
 import { answeredTooEarly, appliedTooEarly } from '../causes/early-turns.ts';
 import { answerWithoutItsSlot, leftOutAfterARestart } from '../causes/turn-results.ts';
 import { storeAfterARestart } from '../causes/restarted-store.ts';
+import { slotUsedAgain } from '../causes/forgetful-owner.ts';
 import { ruleAndGuide, withGuide } from '../causes/guides.ts';
 import { voteWithoutPromise } from '../several-parts/kept-ballots.ts';
 import { whoIsBehind, whyNoTurn } from '../causes/log-stalls.ts';
@@ -47,6 +48,7 @@ export const explainedE: readonly LabTest[] = [
     appliedTooEarly,
     answerWithoutItsSlot,
     answeredTooEarly,
+    slotUsedAgain,
     firstSlotMisstep,
     storeAfterARestart,
     withGuide(leftOutAfterARestart),
@@ -64,6 +66,7 @@ export const explainedE: readonly LabTest[] = [
     appliedTooEarly,
     answerWithoutItsSlot,
     answeredTooEarly,
+    slotUsedAgain,
     firstSlotMisstep,
     duellingRevokers,
     unfinishedOwnSlot,

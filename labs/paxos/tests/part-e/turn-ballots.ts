@@ -17,6 +17,7 @@ import {
 } from '../log-cluster.ts';
 import { ALONE_MS, connectOnly, finish, runAtMost } from '../steering.ts';
 import { COORDINATED as reading, DELAY_MS, turnCluster } from '../turn-laws.ts';
+import { voteForAnEarlierRevocation } from './earlier-revocation.ts';
 
 const [A, B] = [append('x', 'a'), append('x', 'b')];
 
@@ -182,27 +183,32 @@ async function twoBallots(subject: Subject<ReplicatedLog>): Promise<LogCluster> 
   return cluster;
 }
 
+async function voteOfBallotZero(subject: Subject<ReplicatedLog>): Promise<void> {
+  const cluster = await twoBallots(subject);
+  // r1 and r5 vote for a in a third ballot. Then the old vote of r3 arrives.
+  cluster.restart('r5');
+  await promiseOnly(cluster, 'r4');
+  await cluster.runFor(4 * DELAY_MS);
+  crash(cluster, 'r5');
+  cluster.heal();
+  await cluster.runFor(2 * DELAY_MS);
+  crash(cluster, 'r1');
+  await cluster.runFor(2 * DELAY_MS);
+  await restart(cluster, 'r2', 'r3', 'r4');
+  await getDone(cluster, 'r2', get('x'));
+  expectNoLostCommand(cluster);
+}
+
 const lateVote = labTest<ReplicatedLog>({
   id: 'E33',
-  title: 'a vote of ballot 0 does not count in a later ballot',
+  title: 'a vote of an earlier ballot does not count in a later one',
   reading,
   guide:
     'A vote may arrive after you have begun a higher ballot. Count it only for the ballot that it names.',
-  run: inRounds(async (subject) => {
-    const cluster = await twoBallots(subject);
-    // r1 and r5 vote for a in a third ballot. Then the old vote of r3 arrives.
-    cluster.restart('r5');
-    await promiseOnly(cluster, 'r4');
-    await cluster.runFor(4 * DELAY_MS);
-    crash(cluster, 'r5');
-    cluster.heal();
-    await cluster.runFor(2 * DELAY_MS);
-    crash(cluster, 'r1');
-    await cluster.runFor(2 * DELAY_MS);
-    await restart(cluster, 'r2', 'r3', 'r4');
-    await getDone(cluster, 'r2', get('x'));
-    expectNoLostCommand(cluster);
-  }),
+  run: async (subject, options) => {
+    await inRounds(voteOfBallotZero)(subject, options);
+    voteForAnEarlierRevocation(subject);
+  },
 });
 
 const sameCommand = labTest<ReplicatedLog>({

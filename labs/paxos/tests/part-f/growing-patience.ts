@@ -12,6 +12,10 @@ const LONGEST_SILENCE_MS = 32_000;
 const EQUAL_WAITS = 24;
 /** Patience that doubles reaches its limit in the first few. */
 const MOST_SILENCES = EQUAL_WAITS + 8;
+/** Patience that has grown by so much in these silences reaches a limit of some seconds soon, so the scene goes on. */
+const BRISK_GROWTH_MS = 1000;
+/** Steps of 100 ms reach ten seconds in so many silences, and have time to stay there. */
+const MOST_BRISK_SILENCES = 80 + EQUAL_WAITS;
 /** Code with a fast timer reaches this first, and is not judged. */
 const MOST_EVENTS = 100_000;
 const STEP_MS = 10 * HEARTBEAT_MS;
@@ -41,7 +45,11 @@ export async function expectGrowingPatience(
   follower: NodeId,
 ): Promise<void> {
   const waitsMs: number[] = [];
-  while (waitsMs.length < MOST_SILENCES && cluster.eventCount < MOST_EVENTS) {
+  const mostSilences = (): number =>
+    Math.max(...waitsMs) - Math.min(...waitsMs) >= BRISK_GROWTH_MS
+      ? MOST_BRISK_SILENCES
+      : MOST_SILENCES;
+  while (waitsMs.length < mostSilences() && cluster.eventCount < MOST_EVENTS) {
     const fromMs = cluster.nowMs;
     const ballot = await outwait(cluster, follower);
     if (ballot === undefined) return;

@@ -92,24 +92,29 @@ const LEAST_BALLOTS = 10;
 /** A time that grows in equal steps doubles from the first quarter of a run to its end. */
 const LEAST_GROWTH = 1.02;
 
+/** A time that grows in steps of 50 ms is ten seconds after the first of these spans. The second shows a limit there. */
+const SPANS_MS = [GROWN_WITHIN_MS, 5 * GROWN_WITHIN_MS];
+
 /** Time-outs that grow in small steps would need days for an answer, so it is enough that they still grow. */
 async function expectGrowth(subject: Subject<DelayedSynod>): Promise<void> {
   const cluster = withProposers(subject, 1, SLOWEST_MS);
   const asked = cluster.request('p1', RED);
-  while (cluster.nowMs < GROWN_WITHIN_MS) {
-    await cluster.runFor(SLOWEST_MS);
-    if (asked.answered || cluster.eventCount > MOST_EVENTS) return;
+  for (const spanMs of SPANS_MS) {
+    while (cluster.nowMs < spanMs) {
+      await cluster.runFor(SLOWEST_MS);
+      if (asked.answered || cluster.eventCount > MOST_EVENTS) return;
+    }
+    const ballots = ballotsOf(cluster, 'p1');
+    const timesMs = ballots.map(({ atMs }, at) => (ballots[at + 1]?.atMs ?? cluster.nowMs) - atMs);
+    const early = ballots.filter(({ atMs }) => atMs < spanMs / 4).length;
+    const longestMs = Math.max(...timesMs);
+    cluster.expect(
+      ballots.length - early < LEAST_BALLOTS ||
+        longestMs > LEAST_GROWTH * Math.max(...timesMs.slice(0, early)),
+      `each message now takes ${SLOWEST_MS} ms, and a ballot needs four of them. p1 has begun ${ballots.length} ballots, and their time has stopped growing at ${Math.round(longestMs)} ms`,
+      ballots.at(-1),
+    );
   }
-  const ballots = ballotsOf(cluster, 'p1');
-  const timesMs = ballots.map(({ atMs }, at) => (ballots[at + 1]?.atMs ?? cluster.nowMs) - atMs);
-  const early = ballots.filter(({ atMs }) => atMs < GROWN_WITHIN_MS / 4).length;
-  const longestMs = Math.max(...timesMs);
-  cluster.expect(
-    ballots.length - early < LEAST_BALLOTS ||
-      longestMs > LEAST_GROWTH * Math.max(...timesMs.slice(0, early)),
-    `each message now takes ${SLOWEST_MS} ms, and a ballot needs four of them. p1 has begun ${ballots.length} ballots, and their time has stopped growing at ${Math.round(longestMs)} ms`,
-    ballots.at(-1),
-  );
 }
 
 const slowMessages = labTest<DelayedSynod>({
