@@ -40,6 +40,82 @@ test.each<[mistake: string, id: string, edit: Edit, cause: RegExp, advice: RegEx
     /commits nothing until n1 acknowledges it/,
     /snapshot/,
   ],
+  [
+    'a follower that answers take-snapshot with not-leader',
+    'D2',
+    [
+      'server.ts',
+      "case 'take-snapshot':",
+      "$& if (state.role.kind !== 'leader') return asLeader(step, asker, () => {});",
+    ],
+    /answered take-snapshot with .*not-leader/,
+    /a follower too/,
+  ],
+  [
+    'a snapshot for a follower that lacks none of its entries',
+    'D2',
+    [
+      'replication.ts',
+      'progress.nextIndex <= log.snapshotIndex',
+      'log.snapshotIndex > 0 && $& + 1',
+    ],
+    /acknowledged the snapshot up to index \d+ .* more snapshots since/,
+    /only if nextIndex is snapshotIndex or lower/,
+  ],
+  [
+    'a snapshot with one new entry that is taken for old news',
+    'D26',
+    ['installation.ts', 'index > state.commitIndex', '$& + 1'],
+    /has not said that it installed it/,
+    /only one entry/,
+  ],
+  [
+    'a pre-vote that a former candidate refuses',
+    'E1.18',
+    [
+      'election.ts',
+      '// 1. "Reply false',
+      'if (request.preVote && state.votedFor !== null) return false;\n$&',
+    ],
+    /refused a pre-vote to s\d/,
+    /whatever votedFor is/,
+  ],
+  [
+    'a follower that ignores the snapshot of a leader outside its configuration',
+    'E2.9',
+    ['installation.ts', 'followLeader(step, from);', 'if (state.members.length < 3) return; $&'],
+    /has replied to none/,
+    /not in your configuration/,
+  ],
+  [
+    'a change that is refused while a command waits',
+    'E2.10',
+    [
+      'membership.ts',
+      'state.membersIndex > state.commitIndex',
+      'lastIndex(state.log) > state.commitIndex',
+    ],
+    /refused to remove itself while a command waited/,
+    /not with the end of the log/,
+  ],
+  [
+    'a leader that sends no heartbeats during a transfer',
+    'E3.3',
+    [
+      'transfer.ts',
+      'delayMs: ELECTION_TIMEOUT_MIN_MS }',
+      "delayMs: 300 }, { kind: 'cancel', name: 'heartbeat' }",
+    ],
+    /after the transfer was given up/,
+    /heartbeats to all followers/,
+  ],
+  [
+    'a lease that counts from a round without replies',
+    'F2.5',
+    ['reads.ts', 'get(confirmedRound(state, leader))', 'get(confirmedRound(state, leader) + 1)'],
+    /No order of the commands/,
+    /latest round that a majority has answered/,
+  ],
 ])('the report on %s names the cause', async (_mistake, id, edit, cause, advice) => {
   const found = await findingWith('raft', [edit], id);
   expect(found.sentence).toMatch(cause);

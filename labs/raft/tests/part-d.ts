@@ -103,6 +103,12 @@ const aRestartBeginsAtTheSnapshot = labTest<Raft>({
     const covered = new Map<NodeId, number>();
     for (const server of serversOf(cluster)) {
       const { response } = await ask(cluster, server, { kind: 'take-snapshot' });
+      cluster.expect(
+        response?.kind === 'snapshot-taken',
+        `${server} answered take-snapshot with ${JSON.stringify(response)}`,
+        cluster.operations.at(-1),
+        "Every server takes its own snapshots, a follower too. Answer take-snapshot with { kind: 'snapshot-taken', index }.",
+      );
       const index = response?.kind === 'snapshot-taken' ? response.index : 0;
       const applied = cluster.outputs('applied').findLast(({ node }) => node === server);
       cluster.expect(

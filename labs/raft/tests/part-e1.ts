@@ -26,6 +26,7 @@ import { aLeaderWasCutOff, aLeaderWasReplaced, aVoteWasAskedForBesideALeader } f
 import { cutOff, except, raftCluster, type RaftCluster, scatter } from './raft-cluster.ts';
 import { stopClock, untilItStands } from './stopped-clocks.ts';
 import { askTwice } from './part-a/timer-scenes.ts';
+import { askWithALongOldLog } from './part-e1/long-old-log.ts';
 import { lastHeartbeat, firstActAsFollower } from './causes/evidence.ts';
 
 /** Long enough for many elections, if a server wrongly stands for one. */
@@ -223,6 +224,7 @@ const nobodyIsPromisedInVain = labTest<Raft>({
       'A pre-vote names a term that has not begun. Answer it without changing currentTerm or votedFor.',
     );
     await agreeOn(cluster, put('x', 3), { by: [old, other] });
+    await askWithALongOldLog(raftCluster(subject, { invariants }));
   },
 });
 

@@ -148,6 +148,9 @@ const aTransferIsGivenUp = labTest<Raft>({
       after.response?.kind === 'applied',
       `${leader} answers ${JSON.stringify(after.response)} to a command after the transfer was given up`,
       after,
+      latestLeader(cluster) === leader
+        ? undefined
+        : 'Another server was elected, though the leader could reach a majority. During a transfer it stays the leader, also after it has sent TimeoutNow, and sends its heartbeats to all followers.',
     );
     const astray = cluster.request(leader, { kind: 'transfer-leadership', to: 'n1' });
     await cluster.runUntil(() => astray.answered, {

@@ -269,7 +269,7 @@ const driftingClocks = labTest<Raft>({
   reading: { work: 'ongaro-2014', section: '§6.4.1, Using clocks to reduce messaging' },
   guide:
     'Its followers wait for ELECTION_TIMEOUT_MIN_MS by clocks that may be CLOCK_DRIFT_PPM fast, and the leader waits by one that may be as slow: how long may it believe, by ' +
-    'its own clock?',
+    'its own clock? If that length is right, check its start: the lease counts from the start of the latest round that a majority has answered.',
   run: async (subject) => {
     const cluster = raftCluster(subject, { servers: 7, network: { delayMs: 1 }, invariants });
     for (let round = 0; round < 12; round++) {

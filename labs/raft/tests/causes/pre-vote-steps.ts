@@ -3,7 +3,7 @@
 import type { NodeId } from '@netsplit/simulator';
 import { ELECTION_TIMEOUT_MAX_MS, ELECTION_TIMEOUT_MIN_MS, majority } from '../../given.ts';
 import { type RaftAct, type RaftCluster, serversOf } from '../raft-cluster.ts';
-import { actsOf, type Got, gotIn, sentIn } from './steps.ts';
+import { actsOf, type Got, gotIn, type Sent, sentIn } from './steps.ts';
 import type { Step, StepCheck, WrongStep } from './steps.ts';
 import { isBehind } from '../vote-rules.ts';
 
@@ -159,8 +159,16 @@ export function heardLeaderSteps(): StepCheck {
 
 /** A server that refuses a pre-vote to a good log at the end of the run, long after it has heard a leader. */
 export function endlessPatience(cluster: RaftCluster): WrongStep | undefined {
-  const at = sentIn(cluster, 'RequestVoteReply').at(-1);
-  if (at === undefined || at.message.voteGranted) return undefined;
+  const replies = sentIn(cluster, 'RequestVoteReply');
+  // The very last reply may go to a server that cannot win.
+  return replies
+    .filter(({ atMs }) => atMs > (replies.at(-1)?.atMs ?? 0) - ELECTION_TIMEOUT_MAX_MS)
+    .map((reply) => lateRefusal(cluster, reply))
+    .findLast((step) => step !== undefined);
+}
+
+function lateRefusal(cluster: RaftCluster, at: Sent<'RequestVoteReply'>): WrongStep | undefined {
+  if (at.message.voteGranted) return undefined;
   const own = actsOf(cluster, at.node);
   const request = gotIn(own, 'RequestVote').find(({ event }) => event === at.event)?.message;
   const contact = own.acts.findLast(

@@ -1,5 +1,5 @@
-// A scene of part E1: one server has the longer log, and its only voter has the later term. A request for a pre-vote changes
-// no term, so only a refusal can tell the first server which term to ask for.
+// Scenes of part E1 in which a candidate and its only voter are in different terms. A request for a pre-vote changes no term,
+// so only a refusal can tell a candidate of an earlier term which term to ask for.
 
 import { labTest, type StallCause } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
@@ -8,7 +8,7 @@ import { ELECTION_TIMEOUT_MAX_MS } from '../../given.ts';
 import { contractInvariants as invariants } from '../append-rules.ts';
 import { noElection } from '../causes/election-causes.ts';
 import { ignoredPreVote } from '../causes/ignored-pre-votes.ts';
-import { actsOf, gotIn } from '../causes/steps.ts';
+import { actsOf, gotIn, sentIn } from '../causes/steps.ts';
 import { Chronicle } from '../chronicle.ts';
 import { agreeOn, latestLeader, LEADER_WITHIN_MS, propose } from '../cluster-scenes.ts';
 import { put } from '../commands.ts';
@@ -49,8 +49,42 @@ export const aCandidateOfAnEarlierTerm = labTest<Raft>({
         unlearnedTerm(cluster, old, voter, since) ??
         noElection(cluster, [old]),
     });
+    await askAVoterOfAnEarlierTerm(raftCluster(subject, { invariants }));
   },
 });
+
+/** The voter has missed a term. Its own requests are lost, so no refusal tells it that term. */
+async function askAVoterOfAnEarlierTerm(cluster: RaftCluster): Promise<void> {
+  await cluster.runFor(1);
+  cluster.crash('s3');
+  const leader = await agreeOn(cluster, put('x', 1), { by: ['s1', 's2'] });
+  const [candidate = ''] = except(cluster, leader, 's3');
+  cluster.crash(leader);
+  // The last heartbeats do not reach s3.
+  await cluster.runFor(10);
+  lose(cluster, { from: 's3', message: 'RequestVote' });
+  cluster.restart('s3');
+  await cluster.runUntil(() => latestLeader(cluster) === candidate, {
+    withinMs: LEADER_WITHIN_MS,
+    what: `s3, which has missed a term and has an empty log, elects ${candidate}`,
+    cause: () => refusedLaterTerm(cluster, 's3') ?? noElection(cluster, [candidate]),
+  });
+}
+
+/** A voter that still refuses a pre-vote for a term after its next one. */
+function refusedLaterTerm(cluster: RaftCluster, voter: NodeId): StallCause<Raft> | undefined {
+  const own = actsOf(cluster, voter);
+  const at = sentIn(own, 'RequestVoteReply').at(-1);
+  const question = gotIn(own, 'RequestVote').at(-1)?.message;
+  if (at === undefined || at.message.voteGranted || question?.preVote !== true) return undefined;
+  if (question.term <= at.message.term + 1) return undefined;
+  return {
+    sentence: `${voter} is in term ${at.message.term}, has heard no leader, and refused a pre-vote for term ${question.term}`,
+    at,
+    advice:
+      'Answer a pre-vote as you would answer the real request. Its term may be any later one, and not only currentTerm + 1.',
+  };
+}
 
 /** A server that asks for the same term until the end: it does not take the term of a refusal. */
 function unlearnedTerm(

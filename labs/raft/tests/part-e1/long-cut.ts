@@ -1,11 +1,12 @@
-// A scene of part E1: no pre-vote of a server is answered for over a minute.
+// Scenes of part E1 in which no pre-vote of a server is answered.
 
 import { labTest } from '@netsplit/harness';
 import type { Raft } from '../../contract.ts';
+import { ELECTION_TIMEOUT_MAX_MS } from '../../given.ts';
 import { contractInvariants } from '../append-rules.ts';
 import { agreeOn } from '../cluster-scenes.ts';
 import { put } from '../commands.ts';
-import { except, raftCluster } from '../raft-cluster.ts';
+import { except, raftCluster, type RaftCluster } from '../raft-cluster.ts';
 
 /** This outlasts a limit of one minute. */
 const ALONE_MS = 65_000;
@@ -31,5 +32,23 @@ export const aLongCut = labTest<Raft>({
       `${alone} began an election after it had heard no other server for ${Math.round((call?.atMs ?? 0) - sinceMs)} ms: no majority had granted its pre-vote`,
       call,
     );
+    await leaveALeaderAlone(raftCluster(subject, { invariants: contractInvariants }));
   },
 });
+
+/** This server has had the votes of a majority before. */
+async function leaveALeaderAlone(cluster: RaftCluster): Promise<void> {
+  const leader = await agreeOn(cluster, put('x', 1));
+  for (const server of except(cluster, leader)) cluster.crash(server);
+  const since = cluster.eventCount;
+  await cluster.runFor(5 * ELECTION_TIMEOUT_MAX_MS);
+  const [call] = cluster.sent(
+    ({ message, event }) => event > since && message.kind === 'RequestVote' && !message.preVote,
+  );
+  cluster.expect(
+    call === undefined,
+    `${leader} lost its majority, stepped down, and began an election, though nobody had granted it a pre-vote for that term`,
+    call,
+    'A former leader asks for pre-votes like every server. Count them anew: the votes of an earlier election do not count.',
+  );
+}

@@ -11,6 +11,7 @@ import { aHeardLeaderKeepsItsVotes } from '../heard-leader.ts';
 import { holdLink, lose, nextSent } from '../next-message.ts';
 import { except, type RaftAct, raftCluster } from '../raft-cluster.ts';
 import { untilItStands } from '../stopped-clocks.ts';
+import { hearStaleHeartbeats } from './stale-heartbeats.ts';
 
 /** Long enough for another candidate to get the vote, and for the first one to ask again. */
 const LATE_MS = 4 * ELECTION_TIMEOUT_MAX_MS;
@@ -91,6 +92,7 @@ const patientToTheEnd = labTest<Raft>({
     cluster.heal();
     lose(cluster, { from: leader });
     await cluster.runFor(HEARTBEAT_MS);
+    await hearStaleHeartbeats(raftCluster(subject, { invariants: contractInvariants }));
   },
 });
 

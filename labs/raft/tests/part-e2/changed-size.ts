@@ -108,6 +108,14 @@ async function applyTwoChanges(cluster: RaftCluster): Promise<void> {
   for (const server of removed) await changeMembers(cluster, { kind: 'remove-server', server });
   await agreeOn(cluster, put('x', 2), { by: except(cluster, ...removed) });
   const outputs = cluster.outputs('reconfigured');
+  for (const server of except(cluster, ...removed)) {
+    cluster.expect(
+      outputs.some(({ node }) => node === server),
+      `${server} has applied x ← 2, which follows two configurations in its log, and has never output reconfigured`,
+      cluster.outputs('applied').findLast(({ node }) => node === server),
+      "Every server says output('reconfigured', { index, members }) when it applies a configuration, a follower too.",
+    );
+  }
   for (const act of outputs) {
     const first = outputs.find(({ data }) => data.index === act.data.index) ?? act;
     const [own, other] = [act, first].map(({ data }) => data.members.toSorted().join(', '));

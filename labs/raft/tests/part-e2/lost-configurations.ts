@@ -12,6 +12,7 @@ import {
   leaderOf,
   propose,
 } from '../cluster-scenes.ts';
+import { actsOf, sentIn } from '../causes/steps.ts';
 import { put } from '../commands.ts';
 import { discardEntries } from '../discarded-entries.ts';
 import { safetyInvariants } from '../invariants.ts';
@@ -118,6 +119,13 @@ const theRemovedStayQuiet = labTest<Raft>({
     // Another entry is committed before the removal. The leader must not step down at that moment.
     propose(cluster, gone, put('x', 'the last of this leader'));
     const removal = cluster.request(gone, { kind: 'remove-server', server: gone });
+    await cluster.runFor(1);
+    cluster.expect(
+      removal.response?.kind !== 'refused',
+      `${gone} has committed in its term, and no change is under way. It refused to remove itself while a command waited: ${JSON.stringify(removal.response)}`,
+      removal,
+      'Only an uncommitted configuration blocks the next change, and an uncommitted command does not. Compare commitIndex with the index of the latest configuration, not with the end of the log. A leader may remove itself.',
+    );
     await reconfiguredTo(cluster, rest);
     await cluster.runFor(ELECTION_TIMEOUT_MAX_MS);
     cluster.expect(
@@ -163,9 +171,34 @@ const snapshotsHaveTheMembers = labTest<Raft>({
       `x ← 5 was committed by ${alone} and n1, two of four members, after all had restarted from snapshots`,
       lonely,
     );
+    await restartTheNewcomer(cluster);
     await installAConfiguration(raftCluster(subject, { newcomers: 1, invariants }));
   },
 });
+
+/** Only the snapshot of n1 says that it is a member. */
+async function restartTheNewcomer(cluster: RaftCluster): Promise<void> {
+  for (const node of cluster.nodes) cluster.crash(node);
+  scatter(cluster);
+  cluster.restart('n1');
+  const since = cluster.eventCount;
+  const forMs = 3 * ELECTION_TIMEOUT_MAX_MS;
+  await cluster.runFor(forMs);
+  const requests = sentIn(actsOf(cluster, 'n1', since), 'RequestVote');
+  const story = `n1 was added, took a snapshot, restarted, and has heard nobody for ${forMs} ms`;
+  cluster.expect(
+    requests.length > 0,
+    `${story}. It has not asked for votes`,
+    cluster.acts.findLast(({ kind }) => kind === 'started'),
+    'A newcomer is a member of nothing only until it has a configuration. In onStart, the members of its snapshot count, too. As a member it stands for election.',
+  );
+  cluster.expect(
+    requests.some(({ event }) => event !== requests[0]?.event),
+    `${story}. It has asked for votes only once`,
+    requests[0],
+    'A server that was added is a candidate like every other: it sets its election timer again each time that it asks for votes.',
+  );
+}
 
 /** s3 learns of n1 from a snapshot alone: no entry follows it. */
 async function installAConfiguration(cluster: RaftCluster): Promise<void> {

@@ -2,7 +2,7 @@
 
 import { labTest } from '@netsplit/harness';
 import type { Raft } from '../../contract.ts';
-import { ELECTION_TIMEOUT_MAX_MS } from '../../given.ts';
+import { ELECTION_TIMEOUT_MAX_MS, ELECTION_TIMEOUT_MIN_MS, HEARTBEAT_MS } from '../../given.ts';
 import { contractInvariants } from '../append-rules.ts';
 import { agreeOn, ask } from '../cluster-scenes.ts';
 import { put } from '../commands.ts';
@@ -11,6 +11,9 @@ import { cutOff, except, raftCluster, type RaftCluster } from '../raft-cluster.t
 import { stopClock } from '../stopped-clocks.ts';
 
 const GIVES_UP_WITHIN_MS = 4 * ELECTION_TIMEOUT_MAX_MS;
+
+/** A timer that ticks with the heartbeats may end a transfer a little early. */
+const GIVES_UP_AFTER_MS = ELECTION_TIMEOUT_MIN_MS - HEARTBEAT_MS;
 
 export const failedTransfers = labTest<Raft>({
   id: 'E3.6',
@@ -51,6 +54,7 @@ export const failedTransfers = labTest<Raft>({
     for (const lost of ['TimeoutNow', 'RequestVoteReply'] as const)
       await nobodyWins(raftCluster(subject, { invariants: contractInvariants }), lost);
     await withoutAMajority(raftCluster(subject, { invariants: contractInvariants }));
+    await handOverToItself(raftCluster(subject, { invariants: contractInvariants }));
   },
 });
 
@@ -60,7 +64,14 @@ async function nobodyWins(cluster: RaftCluster, lost: Raft['message']['kind']): 
   const [to = ''] = except(cluster, leader);
   lose(cluster, { message: lost });
   const transfer = cluster.request(leader, { kind: 'transfer-leadership', to });
-  await cluster.runFor(GIVES_UP_WITHIN_MS);
+  await cluster.runFor(GIVES_UP_AFTER_MS - 1);
+  cluster.expect(
+    transfer.response?.kind !== 'refused',
+    `${leader} gave the transfer to ${to} up in less than ${GIVES_UP_AFTER_MS} ms. On a slower network, the election would still be under way`,
+    transfer,
+    "Give the target an election timeout, at least ELECTION_TIMEOUT_MIN_MS, before you answer 'refused'.",
+  );
+  await cluster.runFor(GIVES_UP_WITHIN_MS - GIVES_UP_AFTER_MS + 1);
   cluster.expect(
     transfer.answered,
     `every ${lost} is lost, so ${to} is not elected. After ${GIVES_UP_WITHIN_MS} ms, ${leader} has not answered the transfer`,
@@ -87,4 +98,17 @@ async function withoutAMajority(cluster: RaftCluster): Promise<void> {
     );
     if (transfer.response?.kind === 'not-leader') return;
   }
+}
+
+async function handOverToItself(cluster: RaftCluster): Promise<void> {
+  const leader = await agreeOn(cluster, put('x', 1));
+  const transfer = cluster.request(leader, { kind: 'transfer-leadership', to: leader });
+  const dueMs = cluster.nowMs + GIVES_UP_WITHIN_MS;
+  while (!transfer.answered && cluster.nowMs < dueMs) await cluster.runFor(HEARTBEAT_MS);
+  cluster.expect(
+    transfer.answered,
+    `${leader} was asked to hand over to itself. After ${GIVES_UP_WITHIN_MS} ms, it has not answered`,
+    transfer,
+    "Every request gets an answer. If you are the target yourself, answer 'transferred' or 'refused' at once.",
+  );
 }

@@ -5,7 +5,7 @@ import type { NodeId } from '@netsplit/simulator';
 import type { Raft } from '../../contract.ts';
 import { ELECTION_TIMEOUT_MAX_MS, HEARTBEAT_MS } from '../../given.ts';
 import { contractInvariants } from '../append-rules.ts';
-import { agreeOn, LEADER_WITHIN_MS } from '../cluster-scenes.ts';
+import { agreeOn, latestLeader, LEADER_WITHIN_MS, leaderOf } from '../cluster-scenes.ts';
 import { put } from '../commands.ts';
 import { replicate, runUntilSeen } from '../entries.ts';
 import { holdLink, lose, nextSent } from '../next-message.ts';
@@ -48,8 +48,24 @@ const noSecondVote = labTest<Raft>({
     // The held requests arrive before the winner's first entry makes the target's log an old one.
     cluster.heal();
     await agreeOn(cluster, put('x', 2));
+    await askInAnEarlierTerm(raftCluster(subject, { servers: 5, invariants: contractInvariants }));
   },
 });
+
+/** The request of the target reaches a voter that has learned a later term from refusals, and has not voted in it. */
+async function askInAnEarlierTerm(cluster: RaftCluster): Promise<void> {
+  const { target } = await beginTransfer(cluster);
+  const [voter = ''] = except(cluster, target, latestLeader(cluster) ?? '');
+  holdLink(cluster, target, voter);
+  for (const message of ['RequestVote', 'AppendEntries'] as const)
+    lose(cluster, { to: voter, message });
+  await leaderOf(cluster, { among: [target] });
+  cluster.crash(target);
+  await leaderOf(cluster, { among: except(cluster, target, voter) });
+  await cluster.runFor(ELECTION_TIMEOUT_MAX_MS + HEARTBEAT_MS);
+  cluster.heal();
+  await cluster.runFor(HEARTBEAT_MS);
+}
 
 const oneElectionOnly = labTest<Raft>({
   id: 'E3.9',

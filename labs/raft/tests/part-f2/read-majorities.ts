@@ -1,13 +1,15 @@
 // Scenes of part F2 about the followers that confirm a read (dissertation §6.4).
 
 import { labTest, type LabTest } from '@netsplit/harness';
+import type { NodeId } from '@netsplit/simulator';
 import type { Raft } from '../../contract.ts';
 import { HEARTBEAT_MS } from '../../given.ts';
 import { contractInvariants } from '../append-rules.ts';
 import { agreeOn, ask } from '../cluster-scenes.ts';
 import { put } from '../commands.ts';
 import { holdLink, lose, nextSent } from '../next-message.ts';
-import { cutOff, except, raftCluster } from '../raft-cluster.ts';
+import { cutOff, except, raftCluster, type RaftCluster } from '../raft-cluster.ts';
+import { untilItStands } from '../stopped-clocks.ts';
 
 const exactlyAMajority = labTest<Raft>({
   id: 'F2.12',
@@ -48,36 +50,56 @@ const afterOneHeartbeat = labTest<Raft>({
   guide:
     'One reply can renew a lease, even from a server with an empty log. After every restart, refuse votes and pre-votes for ELECTION_TIMEOUT_MIN_MS.',
   run: async (subject) => {
-    const cluster = raftCluster(subject, { invariants: contractInvariants });
-    cutOff(cluster, 's3');
-    const leader = await agreeOn(cluster, put('x', 1), { by: ['s1', 's2'] });
-    const [rival = ''] = except(cluster, leader, 's3');
-    cluster.heal();
-    holdLink(cluster, leader, 's3');
-    lose(cluster, { from: 's3' });
-    lose(cluster, { to: rival });
-    await nextSent(cluster, rival, 'RequestVote', `${rival}, which hears nobody, asks for votes`);
-    // The held heartbeats arrive at once. The request for a vote takes 5 ms.
-    cluster.heal();
-    const reply = await nextSent(cluster, 's3', 'AppendEntriesReply', `s3 replies to ${leader}`);
-    cutOff(cluster, leader);
-    cluster.crash('s3');
-    await cluster.runFor(1);
-    cluster.restart('s3');
-    await cluster.runFor(HEARTBEAT_MS);
-    const [vote] = cluster.sent(
-      ({ node, event, message }) =>
-        node === 's3' &&
-        event > reply.event &&
-        message.kind === 'RequestVoteReply' &&
-        message.voteGranted,
-    );
-    cluster.expect(
-      vote === undefined,
-      `s3 replied to a heartbeat of ${leader} (#${reply.event}), restarted, and at once said yes when ${rival} asked for its vote`,
-      vote,
-    );
+    for (const untilItAsks of [askForAPreVote, askForAVote])
+      await restartTheVoter(raftCluster(subject, { invariants: contractInvariants }), untilItAsks);
   },
 });
+
+async function askForAPreVote(cluster: RaftCluster, _leader: NodeId, rival: NodeId): Promise<void> {
+  lose(cluster, { from: 's3' });
+  lose(cluster, { to: rival });
+  await nextSent(cluster, rival, 'RequestVote', `${rival}, which hears nobody, asks for votes`);
+}
+
+/** s3 grants the pre-vote before it hears the leader. */
+async function askForAVote(cluster: RaftCluster, leader: NodeId, rival: NodeId): Promise<void> {
+  lose(cluster, { from: 's3', message: 'RequestVote' });
+  lose(cluster, { from: leader, to: rival });
+  lose(cluster, { to: leader });
+  await untilItStands(cluster, rival);
+}
+
+/** s3 hears its first heartbeat and restarts, while the request of a rival is on its way there. */
+async function restartTheVoter(
+  cluster: RaftCluster,
+  untilItAsks: typeof askForAVote,
+): Promise<void> {
+  cutOff(cluster, 's3');
+  const leader = await agreeOn(cluster, put('x', 1), { by: ['s1', 's2'] });
+  const [rival = ''] = except(cluster, leader, 's3');
+  cluster.heal();
+  holdLink(cluster, leader, 's3');
+  await untilItAsks(cluster, leader, rival);
+  // The held heartbeats arrive at once. The request for a vote takes 5 ms.
+  cluster.heal();
+  const reply = await nextSent(cluster, 's3', 'AppendEntriesReply', `s3 replies to ${leader}`);
+  cutOff(cluster, leader);
+  cluster.crash('s3');
+  await cluster.runFor(1);
+  cluster.restart('s3');
+  await cluster.runFor(HEARTBEAT_MS);
+  const [vote] = cluster.sent(
+    ({ node, event, message }) =>
+      node === 's3' &&
+      event > reply.event &&
+      message.kind === 'RequestVoteReply' &&
+      message.voteGranted,
+  );
+  cluster.expect(
+    vote === undefined,
+    `s3 replied to a heartbeat of ${leader} (#${reply.event}), restarted, and at once said yes when ${rival} asked for its vote`,
+    vote,
+  );
+}
 
 export const readMajorities: readonly LabTest[] = [exactlyAMajority, afterOneHeartbeat];

@@ -75,7 +75,7 @@ export const aRoundOfAnEarlierTerm = labTest<Raft>({
   reading: { work: 'ongaro-2014', section: '§6.4, Processing read-only queries more efficiently' },
   guide:
     'Rounds are counted from the beginning in each term, so an old reply may have a high number. Compare its term with currentTerm before ' +
-    'you look at its round.',
+    'you look at its round. After each election, forget the rounds that your followers have answered before.',
   run: async (subject) => {
     const cluster = raftCluster(subject, { servers: 5, invariants: safetyInvariants });
     const leader = await agreeOn(cluster, put('x', 'first'));

@@ -6,6 +6,7 @@ import type { Raft, Request } from '../../contract.ts';
 import { ELECTION_TIMEOUT_MAX_MS, HEARTBEAT_MS } from '../../given.ts';
 import { contractInvariants as invariants } from '../append-rules.ts';
 import { noElection } from '../causes/election-causes.ts';
+import { endlessPatience } from '../causes/pre-vote-steps.ts';
 import { missingStepDown } from '../causes/quorum-steps.ts';
 import { agreeOn, latestLeader, LEADER_WITHIN_MS } from '../cluster-scenes.ts';
 import { put } from '../commands.ts';
@@ -70,7 +71,8 @@ async function deposeABusyLeader(
     cause: () => {
       const step = missingStepDown(cluster);
       // The advice of that step is for a leader without CheckQuorum.
-      return step ? { sentence: step.sentence, at: step.at } : noElection(cluster, rest);
+      if (step !== undefined) return { sentence: step.sentence, at: step.at };
+      return endlessPatience(cluster) ?? noElection(cluster, rest);
     },
   });
 }

@@ -13,6 +13,7 @@ import { incompleteStore } from '../incomplete-stores.ts';
 import { misplacedRecord, misplacedWrite } from '../journal-steps.ts';
 import { lostSnapshot } from '../lost-snapshot.ts';
 import { restartWithoutTimer } from '../missing-timers.ts';
+import { acknowledgedInVain, snapshotLoop } from '../snapshot-loops.ts';
 import { snapshotMisstep } from '../snapshot-steps.ts';
 import { changedSnapshotTerm } from '../snapshot-terms.ts';
 import { inABareStall } from '../step-explainers.ts';
@@ -38,13 +39,14 @@ export const explainedD = {
         inABareStall(restartWithoutTimer),
       ],
     },
+    { of: ['D2', 'D3'], causes: [inABareStall(snapshotLoop)], stops: [acknowledgedInVain] },
     { of: ['D8'], causes: [discardedPredecessor] },
     { of: ['D11'], causes: [changedSnapshotTerm] },
   ),
   snapshotReply: explained([aSnapshotBeforeOldEntries], snapshotMisstep),
   installedVote: explained([aVoteOutlivesAnInstallation], lostSnapshot),
   restartedLogs: explained(restartedLogs.D, misplacedRecord),
-  snapshotSenders: explained(snapshotSenders, lostSnapshot, unsentEntry),
+  snapshotSenders: explained(snapshotSenders, lostSnapshot, unsentEntry, snapshotLoop),
   boundedLog: explained(explained([aBoundedLog], incompleteStore), shortenedLog),
   passedLimit: explained([aCommitPassesTheLimit], incompleteStore),
   manyKeys: explained([aSnapshotHasAllKeys], changedSnapshotTerm),
