@@ -68,7 +68,7 @@ export function attribute(
     if (members === undefined || other !== undefined) {
       const why =
         members === undefined
-          ? 'the roster has no student of this name'
+          ? UNKNOWN_NAME
           : `${owners.length} students or groups of the roster have this name`;
       unclaimed.push({ handIn, why, isDecided: false });
       continue;
@@ -122,6 +122,9 @@ function byEarlierLines(
     return [...new Set(students.flat().map((student) => partyOf.get(student) ?? []))];
   };
 }
+
+/** Why a hand-in that fits no student waits. */
+export const UNKNOWN_NAME = 'the roster has no student of this name';
 
 /** The value of `belongsTo` for a hand-in of no student. */
 export const NOBODY = 'nobody';

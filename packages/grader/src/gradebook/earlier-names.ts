@@ -1,4 +1,4 @@
-import { attribute } from './attribution.ts';
+import { attribute, UNKNOWN_NAME } from './attribution.ts';
 import type { Gradebook } from './gradebook.ts';
 
 const MOST_TOLD = 3;
@@ -12,7 +12,7 @@ export function earlierNameWarnings({ students }: Gradebook): readonly string[] 
   );
   const roster = students.map(({ student }) => student);
   const pairs = attribute([...ownerOf.keys()], roster)
-    .unclaimed.filter(({ handIn }) => handIn.belongsTo === undefined)
+    .unclaimed.filter(({ handIn, why }) => why === UNKNOWN_NAME && handIn.belongsTo === undefined)
     .map(({ handIn }) => `${handIn.student} for ${ownerOf.get(handIn)}`);
   const all = [...new Set(pairs)];
   if (all.length === 0) return [];

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { PlatformStudent } from '../../src/class/records.ts';
 import { attribute } from '../../src/gradebook/attribution.ts';
+import { earlierNameWarnings } from '../../src/gradebook/earlier-names.ts';
 import type { Student } from '../../src/gradebook/roster.ts';
 import { readWhose, writeWhose } from '../../src/gradebook/whose.ts';
 import { book, handIn, verdicts } from './a-class.ts';
@@ -235,4 +236,11 @@ describe('a table of times', () => {
       { name: '0077', line: 3, why: 'this student has no hand-in' },
     ]);
   });
+});
+
+it('namesakes in a class without a roster get no warning about an earlier one', () => {
+  const handIns = ['1', '2'].map((brightspaceId) =>
+    handIn(`Kim Lee ${brightspaceId}`, { who: { name: 'Kim Lee', brightspaceId } }),
+  );
+  expect(earlierNameWarnings(book({ handIns }))).toEqual([]);
 });
