@@ -356,3 +356,23 @@ test('a report names a score that falls after it has waited for a file', async (
   expect(await grade('report')).toMatch(/Cem Yildiz: [\d.]+ → 0/);
   expect(await grade('report')).not.toContain('lower than');
 });
+
+test('report and forget warn of a decision whose id two students have swapped', async () => {
+  const { write, grade } = await classOf('swapped', BOB);
+  write('roster.csv', 'name,email\nAda King,b@u.example\nDi Prince,a@u.example\n');
+  await grade('override', 'Di Prince', '1', '--why', 'late');
+  write('roster.csv', 'name,email\nAda King,a@u.example\nDi Prince,b@u.example\n');
+  const warning = 'The id a@u.example was that of Di Prince, and is now that of Ada King';
+  expect(await grade('report')).toContain(warning);
+  expect(await grade('forget', 'Ada King')).toContain(warning);
+});
+
+test('forget names the decisions about another id with the same name', async () => {
+  const { roster, grade } = await classOf('typo', 's100,Di Prince,,', BOB);
+  await grade('comment', 's100', 'Well done.');
+  roster('s1005,Di Prince,,', BOB);
+  expect(await grade('forget', 's1005', '--yes')).toContain(
+    'The decisions about s100 stay. That id had the same name',
+  );
+  expect(await grade('forget', 's100', '--yes')).toContain('1 decision');
+});

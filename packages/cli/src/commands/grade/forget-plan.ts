@@ -80,6 +80,32 @@ function disputeOver(
   return { name: deleted.student, ids: idsOf(partners), kind: 'partners' };
 }
 
+/** Warns of decisions that the deletion may wrongly take or leave, because ids have changed. */
+export async function doubtsAboutIds(
+  plan: ForgetPlan,
+  store: ClassStore,
+  round: KeptRound,
+  listed: readonly Student[] = [],
+): Promise<readonly string[]> {
+  const { reusedIdSentence, seenStudents } = await import('@netsplit/grader');
+  const self = listed.find(({ id }) => id === plan.student);
+  const reused = self && reusedIdSentence(listed, await seenStudents(store, round))(self);
+  const staying = (await store.decisions(round)).filter(({ id }) => !plan.decisions.includes(id));
+  const ids = new Set(plan.lines?.map(({ id }) => id));
+  for (const { id } of listed) ids.delete(id);
+  return [
+    ...(reused === undefined || plan.decisions.length === 0
+      ? []
+      : [`${reused}. Every decision about that id goes, whichever of the two it meant.`]),
+    ...[...ids]
+      .filter((id) => staying.some(({ student }) => student === id))
+      .map(
+        (id) =>
+          `The decisions about ${id} stay. That id had the same name: if it is the same student, forget it, too.`,
+      ),
+  ];
+}
+
 /** The other rounds from which something of the student can be deleted. */
 export async function otherRoundsOf(
   id: string,

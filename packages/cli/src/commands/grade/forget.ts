@@ -11,7 +11,7 @@ import { optionsOf, type PlaceOptions, withRound } from './chosen-class.ts';
 import { count } from '../../terminal/count.ts';
 import type { Terminal } from '../../terminal/terminal.ts';
 import { sayWhatIsLeft, writeOwnFiles } from './after-forgetting.ts';
-import { otherRoundsOf, planFor } from './forget-plan.ts';
+import { doubtsAboutIds, otherRoundsOf, planFor } from './forget-plan.ts';
 import { expectNoFormerNamesake } from './left-students.ts';
 import { namedStudents, storeNamedStudents, WHOSE } from './named-students.ts';
 import { asInLastReports } from './report.ts';
@@ -170,6 +170,7 @@ async function forgetOne(
     );
   if (!plan.wasListed && listed?.some(({ group }) => group !== undefined) === true)
     warn(`The roster lacks ${whose}. If a group shares this work, put that line back first.`);
+  for (const doubt of await doubtsAboutIds(plan, store, round, listed)) warn(doubt);
   const others = await otherRoundsOf(whose, store, round, listed);
   const names = others.map((other) => other.round.name).join(', ');
   if (others.length > 0)
