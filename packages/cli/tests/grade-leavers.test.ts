@@ -376,3 +376,12 @@ test('forget names the decisions about another id with the same name', async () 
   );
   expect(await grade('forget', 's100', '--yes')).toContain('1 decision');
 });
+
+test('forget deletes the given-up file of a student who got another line and then left', async () => {
+  const { roster, write, grade } = await classOf('twice', ALICE, BOB);
+  roster('s1002,Mrs Hargreaves,,', BOB);
+  expect(await grade('report', '--anonymous')).not.toContain('s1002');
+  roster(BOB);
+  write('whose.csv', 'name,student\nalice,nobody\n');
+  expect(await grade('forget', 's1002', '--yes')).toContain('Deleted of s1002: 1 hand-in');
+});

@@ -244,3 +244,9 @@ test('an earlier round keeps its groups when the roster gets new ones', async ()
   await report('first', '--roster', path('roster.csv'));
   expect(pointsOf('cem')).toBe(pointsOf('bob'));
 });
+
+test('an earlier round that had no roster takes the groups of the first one', async () => {
+  const { write, report } = twoRounds('late-roster');
+  write('roster.csv', 'student,group\nalice,red\ncem,red\nbob,\n');
+  expect(await report('first')).toContain('3 of 3 students have a hand-in');
+});

@@ -36,8 +36,9 @@ export function classWithStudent(
   if (left === undefined) return { name, ...withStranger(name, handIns, roster), wasListed: false };
   // The file of a student who has left waits, so a person often gives it to nobody.
   const { namesakesOf } = claimsTo(left, listed, []);
+  const own = seen.filter((line) => isSamePerson(line, left));
   const fits = (one: HandIn): boolean =>
-    namesakesOf(one).length > 0 || ownerOf(one, [...listed, left]) === left;
+    namesakesOf(one).length > 0 || ownerOf(one, [...listed, left], own) === left;
   const givenUp = new Set(handIns.filter((one) => isNobodys(one) && fits(one)));
   const group = givenUp.size > 0 ? undefined : left.group;
   const partners = former.filter(
@@ -79,8 +80,12 @@ export function linesOf(
 }
 
 /** The student whom the name of a hand-in means, whatever a person has decided about it. */
-export function ownerOf(handIn: HandIn, students: readonly Student[]): Student | undefined {
-  const { parties } = attribute([{ ...handIn, belongsTo: undefined }], students.map(alone));
+export function ownerOf(
+  handIn: HandIn,
+  students: readonly Student[],
+  seen: readonly Student[] = [],
+): Student | undefined {
+  const { parties } = attribute([{ ...handIn, belongsTo: undefined }], students.map(alone), seen);
   return students[parties.findIndex(({ handIns }) => handIns.length > 0)];
 }
 
