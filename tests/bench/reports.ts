@@ -130,7 +130,7 @@ async function judgeLab(lab: string): Promise<readonly Judged[]> {
     const { caughtBy } = await readMutant(labDir, mutant);
     const test = tests.find(({ id, kind }) =>
       values.properties === true
-        ? kind === 'property' && recorded?.mutants[mutant]?.fails[id] !== undefined
+        ? kind === 'property' && recorded.mutants[mutant]?.fails[id] !== undefined
         : kind === 'example' && caughtBy.includes(id),
     );
     if (test === undefined) continue;

@@ -86,7 +86,7 @@ export async function groupsOfRound(
   store: ClassStore,
   round: KeptRound,
 ): Promise<(roster: readonly Student[]) => readonly Student[]> {
-  const { seen, barred } = await memoryOf(store, round);
+  const seen = await seenStudents(store, round);
   const lines = new PersonIndex(seen);
   const places = new Map<Student, number>(seen.map((line, at) => [line, at]));
   const regrouped = ({ group: _today, ...student }: Student): Student => {
@@ -94,12 +94,8 @@ export async function groupsOfRound(
     const { group } = seen[newest] ?? {};
     return group === undefined ? student : { ...student, group };
   };
-  return (roster) => {
-    const isKnown = roster.some((student) => lines.linesOf(student).length > 0);
-    return roster.map((student) =>
-      isKnown && !barred.includes(hashOf(student.id, round)) ? regrouped(student) : student,
-    );
-  };
+  return (roster) =>
+    roster.some((student) => lines.linesOf(student).length > 0) ? roster.map(regrouped) : roster;
 }
 
 /** Keeps some lines of another round's roster in this round, too. */

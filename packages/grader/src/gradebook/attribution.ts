@@ -1,7 +1,7 @@
 import type { HandIn } from '../class/records.ts';
 import { matchDoubts } from './match-doubts.ts';
 import { PersonIndex } from './same-person.ts';
-import { keyOf, StudentIndex } from './student-index.ts';
+import { alone, keyOf, StudentIndex } from './student-index.ts';
 import type { Student } from './roster.ts';
 
 /** Students who share verdicts: a group, or one student. */
@@ -112,8 +112,8 @@ function byEarlierLines(
   seen: readonly Student[],
 ): (handIn: HandIn, belongsTo: string | undefined) => readonly (readonly Student[])[] {
   const partyOf = new Map(parties.flatMap((members) => members.map((one) => [one, members])));
-  const listed = new PersonIndex(seen.length === 0 ? [] : parties.flat());
-  const index = new StudentIndex(seen.map(({ group: _group, ...line }) => [line]));
+  const listed = new PersonIndex(parties.flat());
+  const index = new StudentIndex(seen.map((line) => [alone(line)]));
   return (handIn, belongsTo) => {
     const lines =
       belongsTo === undefined ? index.ownersOf(handIn) : index.find(belongsTo, undefined);

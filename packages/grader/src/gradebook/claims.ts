@@ -1,9 +1,10 @@
 // A hand-in that fits one student may also be the work of a namesake, or of a partner on an earlier roster. Only a person knows.
 
 import type { HandIn } from '../class/records.ts';
+import { formerNamesakes } from './former-lines.ts';
 import type { Student } from './roster.ts';
-import { formerNamesakes, isSamePerson, nameOf, PersonIndex } from './same-person.ts';
-import { keyOf, StudentIndex } from './student-index.ts';
+import { isSamePerson, nameOf, PersonIndex } from './same-person.ts';
+import { alone, keyOf, StudentIndex } from './student-index.ts';
 
 /** The other students to whom the hand-ins of one student may belong. */
 export interface Claims {
@@ -26,8 +27,8 @@ export function claimsTo(
   const isOther = (one: Student): boolean => !isSamePerson(one, student);
   const others = roster.filter(isOther);
   const rivals = [...others, ...formerNamesakes(seen, roster).filter(isOther)];
-  const self = [{ ...student, group: undefined }];
-  const index = new StudentIndex([...rivals.map((one) => [{ ...one, group: undefined }]), self]);
+  const self = [alone(student)];
+  const index = new StudentIndex([...rivals.map((one) => [alone(one)]), self]);
   // A student who seems to have left may be on the roster with a new id and email.
   const hasLeft = others.length === roster.length;
   const successors = others.filter((one) => hasLeft && nameOf(one) === nameOf(student));

@@ -3,9 +3,10 @@
 import type { HandIn } from '../class/records.ts';
 import { attribute, NOBODY, studentsNamed } from './attribution.ts';
 import { claimsTo } from './claims.ts';
+import { formerStudents } from './former-lines.ts';
 import type { Student } from './roster.ts';
-import { formerStudents, isSamePerson, nameOf } from './same-person.ts';
-import { keyOf } from './student-index.ts';
+import { isSamePerson, nameOf } from './same-person.ts';
+import { alone, keyOf } from './student-index.ts';
 
 /** The hand-ins of a round and a roster, as they must be to find all work of one student. */
 export interface ClassWithStudent {
@@ -121,5 +122,3 @@ function withStranger(
 }
 
 const isNobodys = ({ belongsTo = '' }: HandIn): boolean => keyOf(belongsTo) === NOBODY;
-
-const alone = ({ group: _group, ...student }: Student): Student => student;

@@ -1,9 +1,9 @@
 // Finds hand-ins that fit a student of the roster, but may be those of a student who is not on it.
 
 import type { HandIn } from '../class/records.ts';
+import { formerNamesakes } from './former-lines.ts';
 import type { Student } from './roster.ts';
-import { formerNamesakes } from './same-person.ts';
-import { keyOf, StudentIndex, withoutZeros } from './student-index.ts';
+import { alone, keyOf, StudentIndex, withoutZeros } from './student-index.ts';
 
 const PLATFORMS = { canvasId: 'Canvas', moodleParticipant: 'Moodle' } as const;
 type Column = keyof typeof PLATFORMS;
@@ -45,9 +45,7 @@ function formerNamesakeOf(
 ): (handIn: HandIn) => boolean {
   const former = formerNamesakes(seen, roster);
   if (former.length === 0) return () => false;
-  const left = new Set<readonly Student[]>(
-    former.map((student) => [{ ...student, group: undefined }]),
-  );
+  const left = new Set<readonly Student[]>(former.map((student) => [alone(student)]));
   const index = new StudentIndex([...roster.map((student) => [student]), ...left]);
   return (handIn) => index.ownersOf(handIn).some((members) => left.has(members));
 }

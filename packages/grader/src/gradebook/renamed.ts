@@ -2,7 +2,7 @@ import type { Decision, HandIn } from '../class/records.ts';
 import { attribute } from './attribution.ts';
 import type { Student } from './roster.ts';
 import { PersonIndex } from './same-person.ts';
-import { keyOf } from './student-index.ts';
+import { alone, keyOf } from './student-index.ts';
 
 /**
  * Gives decisions the ids of today's roster. A decision keeps the id that its student had then: another column of the roster, or
@@ -18,7 +18,7 @@ export function withCurrentIds(
   seen: readonly Student[] = [],
 ): readonly Decision[] {
   if (roster === undefined || decisions.length === 0) return decisions;
-  const singles = roster.map(({ group: _group, ...student }) => student);
+  const singles = roster.map(alone);
   const owners = new Map<string, Set<string>>();
   for (const { members, handIns: own } of attribute(handIns, singles).parties) {
     for (const { id, email, login, sisId, moodleId, github } of members) {

@@ -12,6 +12,9 @@ export function keyOf(name: string): string {
   return name.normalize('NFC').replaceAll(/\s+/g, ' ').trim().toLowerCase();
 }
 
+/** A student without the group, for a search that has to find one person. */
+export const alone = ({ group: _group, ...student }: Student): Student => student;
+
 /** Finds students by any of their names. */
 export class StudentIndex {
   /** By unique identifiers: numbers, emails, logins. */
