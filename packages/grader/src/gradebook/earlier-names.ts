@@ -18,6 +18,6 @@ export function earlierNameWarnings({ students }: Gradebook): readonly string[] 
   if (all.length === 0) return [];
   const more = all.length > MOST_TOLD ? ` and ${all.length - MOST_TOLD} more` : '';
   return [
-    `These hand-ins count by a name that their student had on an earlier roster: ${all.slice(0, MOST_TOLD).join(', ')}${more}. If one is wrong, write its name and its student into whose.csv.`,
+    `These hand-ins count by a name that their student had on an earlier roster: ${all.slice(0, MOST_TOLD).join(', ')}${more}. If one is wrong, give it a line in whose.csv, a table in the results with the columns "name" and "student".`,
   ];
 }
