@@ -125,7 +125,7 @@ function causeOf(before: EarlierGrade, grade: StudentGrade, voidTests: number): 
   const hasCut = grade.lines.some(({ kind, points }) => kind === 'override' && points < 0);
   if (hasCut && gained('override') > 0) return 'a new override takes points away';
   if (attempts.length < before.attempts.length)
-    return `there were ${before.attempts.length} hand-ins, and now there are ${attempts.length}`;
+    return `the number of hand-ins fell from ${before.attempts.length} to ${attempts.length}`;
   // The same code may have been handed in twice.
   const copies = attempts.filter(({ handIn }) => handIn.submission === before.submission);
   const same =
