@@ -1,52 +1,7 @@
 // A student leaves the class. Anonymous reports must hide that student, and `forget` must leave no name.
 
-import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterAll, beforeAll, expect, test } from 'vitest';
-import { writeGradedRound } from './graded-class.ts';
-import { typed } from './in-process.ts';
-
-let dir: string;
-
-beforeAll(async () => {
-  dir = mkdtempSync(join(tmpdir(), 'netsplit-leavers-'));
-  await writeGradedRound(join(dir, 'graded'), 'autumn');
-  await writeGradedRound(join(dir, 'graded'), 'mended');
-}, 120_000);
-afterAll(() => rmSync(dir, { recursive: true, force: true }));
-
-const HEAD = 'student,name,login,github,group';
-const ALICE = 's1002,Alice Liddell,aliddell,alice';
-const BOB = 's1003,Bob Marsh,bmarsh,bob';
-const CEM = 's1004,Cem Yildiz,cyildiz,';
-
-/** A copy of the graded class, reported once with these lines in its roster. */
-async function classOf(out: string, ...lines: string[]) {
-  cpSync(join(dir, 'graded'), join(dir, out), { recursive: true });
-  const write = (name: string, text: string) => writeFileSync(join(dir, out, name), text);
-  const roster = (...kept: string[]) => write('roster.csv', [HEAD, ...kept, ''].join('\n'));
-  const gradeIn = async (round: string, ...words: string[]) => {
-    const said = await typed({ dir }, 'grade', ...words, '--out', out, '--round', round);
-    return said.stdout + said.stderr + (said.trouble?.message ?? '');
-  };
-  const grade = (...words: string[]) => gradeIn('autumn', ...words);
-  roster(...lines);
-  await grade('report', '--no-similar');
-  return {
-    write,
-    roster,
-    grade,
-    gradeIn,
-    read: (name: string) => readFileSync(join(dir, out, name), 'utf8'),
-    /** The files that have a text, those of the database among them. */
-    holding: (words: string) =>
-      readdirSync(join(dir, out), { recursive: true, withFileTypes: true })
-        .filter((entry) => entry.isFile())
-        .map((entry) => join(entry.parentPath, entry.name))
-        .filter((file) => readFileSync(file).includes(words)),
-  };
-}
+import { expect, test } from 'vitest';
+import { ALICE, BOB, CEM, classOf } from './changing-roster.ts';
 
 test('anonymous reports hide the id and login of students who have left, in each round', async () => {
   const { roster, gradeIn, read } = await classOf('hidden', ALICE, BOB, CEM);
@@ -323,20 +278,6 @@ test('a report says that a waiting file is of a group that the roster has lost',
   expect(await grade('report')).toContain('alice was the group of s1004 and s1005');
 });
 
-test.each([
-  ['a login', 'wchen,Wei Chen,w@u.example,s1', 'wchen,Wendy Chen,y@u.example,s9'],
-  ['a row number', '1,Wei Chen,w@u.example,', '1,Wendy Chen,y@u.example,\n2,Wei Chen,w@u.example,'],
-])('a report warns of a decision about %s that another student has now', async (how, was, now) => {
-  const { write, grade } = await classOf(`reused ${how}`, BOB);
-  const id = was.split(',')[0] ?? '';
-  write('roster.csv', `student,name,email,sis id\n${was}\n`);
-  await grade('override', id, '0', '--why', 'copied');
-  write('roster.csv', `student,name,email,sis id\n${now}\n`);
-  expect(await grade('report')).toContain(
-    `The id ${id} was that of Wei Chen, and is now that of Wendy Chen, who gets decision 1.`,
-  );
-});
-
 test('a decision follows nobody if two students have had its id', async () => {
   const { write, grade } = await classOf('two-owners', BOB);
   const roster = (line: string) => write('roster.csv', `student,name,email\n${line}\n`);
@@ -355,16 +296,6 @@ test('a report names a score that falls after it has waited for a file', async (
   write('whose.csv', 'name,student\nalice,nobody\n');
   expect(await grade('report')).toMatch(/Cem Yildiz: [\d.]+ → 0/);
   expect(await grade('report')).not.toContain('lower than');
-});
-
-test('report and forget warn of a decision whose id two students have swapped', async () => {
-  const { write, grade } = await classOf('swapped', BOB);
-  write('roster.csv', 'name,email\nAda King,b@u.example\nDi Prince,a@u.example\n');
-  await grade('override', 'Di Prince', '1', '--why', 'late');
-  write('roster.csv', 'name,email\nAda King,a@u.example\nDi Prince,b@u.example\n');
-  const warning = 'The id a@u.example was that of Di Prince, and is now that of Ada King';
-  expect(await grade('report')).toContain(warning);
-  expect(await grade('forget', 'Ada King')).toContain(warning);
 });
 
 test('forget names the decisions about another id with the same name', async () => {

@@ -43,6 +43,21 @@ export const platformStudentSchema = z.object({
   name: z.string().optional(),
 });
 
+/** The names of a student on a roster, without what decides points. */
+export const rosterLineSchema = z.object({
+  id: z.string(),
+  name: z.string(),
+  email: z.string().optional(),
+  group: z.string().optional(),
+  canvasId: z.string().optional(),
+  sisId: z.string().optional(),
+  login: z.string().optional(),
+  moodleId: z.string().optional(),
+  moodleParticipant: z.string().optional(),
+  gradescopeId: z.string().optional(),
+  github: z.string().optional(),
+});
+
 /** One hand-in of one student or group. */
 export const handInSchema = z.object({
   /** Name of the hand-in: the student's, or that of its file. */
@@ -102,6 +117,8 @@ export const decisionSchema = z.object({
   student: z.string().optional(),
   /** `student` is an id of a roster. Without this, it may be the name of a hand-in. */
   hadRoster: z.literal(true).optional(),
+  /** The student's line of that roster, because a later one may give the id to another student. Earlier versions kept none. */
+  line: rosterLineSchema.optional(),
   /** The id of a test. */
   test: z.string().optional(),
   /** Author of the decision. */

@@ -5,28 +5,14 @@ import { createHmac } from 'node:crypto';
 import * as z from 'zod';
 import type { Student } from '../gradebook/roster.ts';
 import { PersonIndex } from '../gradebook/same-person.ts';
+import { rosterLineSchema } from './records.ts';
 import type { Sql } from './sql.ts';
 import type { ClassStore, KeptRound } from './store.ts';
-
-/** The names of a student, without what decides points. */
-const seenSchema = z.object({
-  id: z.string(),
-  name: z.string(),
-  email: z.string().optional(),
-  group: z.string().optional(),
-  canvasId: z.string().optional(),
-  sisId: z.string().optional(),
-  login: z.string().optional(),
-  moodleId: z.string().optional(),
-  moodleParticipant: z.string().optional(),
-  gradescopeId: z.string().optional(),
-  github: z.string().optional(),
-});
 
 /** Two optional fields in the column of a round's settings. Earlier versions ignore them. */
 const memorySchema = z.looseObject({
   /** Each different line that a roster had, the newest last. */
-  seen: z.array(seenSchema).default([]),
+  seen: z.array(rosterLineSchema).default([]),
   /** Hashes of the ids of forgotten students, for as long as the roster has them. Their lines are not kept again. */
   barred: z.array(z.string()).default([]),
 });
@@ -144,12 +130,12 @@ function newestOnce(students: readonly Student[]): Student[] {
   for (const student of students) {
     const text = textOf(student);
     byText.delete(text);
-    byText.set(text, seenSchema.parse(student));
+    byText.set(text, rosterLineSchema.parse(student));
   }
   return [...byText.values()];
 }
 
-const textOf = (student: Student): string => JSON.stringify(seenSchema.parse(student));
+const textOf = (student: Student): string => JSON.stringify(rosterLineSchema.parse(student));
 
 function hashOf(id: string, { salt }: KeptRound): string {
   return createHmac('sha256', salt).update(id.trim().toLowerCase()).digest('hex');

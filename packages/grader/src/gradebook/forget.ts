@@ -17,6 +17,8 @@ export interface ForgetPlan {
   readonly submissions: readonly string[];
   /** Numbers of decisions about the student. */
   readonly decisions: readonly number[];
+  /** Those of them that may be about another student, who had or has the same id. */
+  readonly stranded?: readonly number[];
   /** The other decisions whose comment or reason names the student. They stay, without those names. */
   readonly mentions?: readonly Mention[];
   /** The passages to keep that save no word. */
@@ -65,9 +67,12 @@ export function forgetPlan(
     (kind === 'regrade' &&
       name !== '' &&
       studentsNamed(name, kept.handIns, kept.roster).some(isNamed));
-  const about = withCurrentIds(kept.decisions, kept.handIns, kept.roster, kept.seen)
-    .filter(isAbout)
-    .map(({ id }) => id);
+  const current = withCurrentIds(kept.decisions, kept.handIns, kept.roster, kept.seen);
+  // A stranded decision has the id of one student and the name of another.
+  const stranded = current.stranded
+    .filter(({ holder, namesakes }) => [holder, ...namesakes].some(isNamed))
+    .map(({ decision }) => decision);
+  const about = [...current.decisions.filter(isAbout).map(({ id }) => id), ...stranded];
   const { roster = [], seen = [] } = kept;
   const self = known ?? { id: student, name: student };
   const lines = [...linesOf(self, seen, roster), self];
@@ -97,6 +102,7 @@ export function forgetPlan(
     handIns,
     submissions: [...hashes].filter((hash) => hash !== '' && !others.has(hash)),
     decisions: about,
+    ...(stranded.length > 0 && { stranded }),
     mentions: mentionsKeeping(keep),
     ...(unusedKeep.length > 0 && { unusedKeep }),
     ...(heir && { heir: { id: heir.id, names: orphanNames(theirs, kept.roster, known) } }),

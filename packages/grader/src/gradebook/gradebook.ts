@@ -5,11 +5,11 @@ import { type HandInFact, withFacts } from './hand-in-facts.ts';
 import { attribute, type Party, type Unclaimed } from './attribution.ts';
 import { type ClassicMistakes, likelyMistakes } from './mistakes.ts';
 import { points, pointsText, sumOf } from './points.ts';
-import { withCurrentIds } from './renamed.ts';
+import { type StrandedDecision, withCurrentIds } from './renamed.ts';
 import { keyOf } from './student-index.ts';
 import type { Student } from './roster.ts';
 import type { Rubric } from './rubric.ts';
-import { type Override, type Rulings, rulingsOf } from './rulings.ts';
+import { type Override, type Rulings, rulingsOf, withdrawnIn } from './rulings.ts';
 import { type Line, type Score, scoreOf } from './score.ts';
 import { type Statistics, statisticsOf } from './statistics.ts';
 import type { Attempt, StudentGrade } from './student-grade.ts';
@@ -46,6 +46,8 @@ export interface Gradebook {
   /** Lines of the table of times that have no effect. A hand-in without a time counts as in time. */
   readonly unusedTimes?: readonly UnusedTime[];
   readonly rulings: Rulings;
+  /** Overrides and comments that have no effect, because their id is another student's now. */
+  readonly stranded?: readonly StrandedDecision[];
   readonly statistics: Statistics;
   readonly isAnonymous: boolean;
 }
@@ -58,7 +60,10 @@ export function gradebookOf(input: GradebookInput): Gradebook {
   const { round, rubric, roster, labPoints, seen, decisions = [], facts = [] } = input;
   const worth = worthOf(round, rubric, labPoints);
   const verdicts = bySubmission(input.verdicts);
-  const rulings = rulingsOf(withCurrentIds(decisions, input.handIns, roster, seen));
+  const withdrawn = withdrawnIn(decisions);
+  const standing = decisions.filter(({ id, kind }) => kind !== 'regrade' && !withdrawn.has(id));
+  const current = withCurrentIds(standing, input.handIns, roster, seen);
+  const rulings = rulingsOf(current.decisions);
   const { unclaimed, ...attributed } = attribute(withFacts(input.handIns, facts), roster, seen);
   const own = new Set(input.handIns.map(({ student }) => keyOf(student)));
   const { parties, unused } = withTimes(attributed.parties, facts, own, rubric.timeZone);
@@ -81,6 +86,7 @@ export function gradebookOf(input: GradebookInput): Gradebook {
     unclaimed,
     unusedTimes: unused,
     rulings,
+    stranded: current.stranded,
     statistics,
     isAnonymous: false,
   };

@@ -75,6 +75,7 @@ export function anonymised(
       name: pseudonymOf(secret, time.name),
     })),
     rulings: anonymousRulings(book.rulings),
+    stranded: [],
     isAnonymous: true,
   };
 }

@@ -1,23 +1,67 @@
 import type { Decision, HandIn } from '../class/records.ts';
 import { attribute } from './attribution.ts';
+import { type IdChange, idChangeSearch } from './id-change.ts';
 import type { Student } from './roster.ts';
 import { PersonIndex } from './same-person.ts';
 import { alone, keyOf } from './student-index.ts';
 
+/** A decision whose id another student has now, and whose own student is not certain. */
+export interface StrandedDecision extends IdChange {
+  readonly decision: number;
+  /** The line that the decision was about. */
+  readonly line: Student;
+}
+
+interface CurrentDecisions {
+  /** A stranded decision has no student here, so it has no effect. */
+  readonly decisions: readonly Decision[];
+  readonly stranded: readonly StrandedDecision[];
+}
+
 /**
- * Gives decisions the ids of today's roster. A decision keeps the id that its student had then: another column of the roster, or
- * without a roster the name of a hand-in. Personal names and platforms' numbers are not compared, because they may equal the
- * id of a student who has left. If that id is on no line of today, the line that had it leads to the student.
+ * Gives decisions the ids that their students have on today's roster.
  *
  * @param seen the lines of earlier rosters
  */
 export function withCurrentIds(
-  decisions: readonly Decision[],
+  kept: readonly Decision[],
   handIns: readonly HandIn[],
   roster: readonly Student[] | undefined,
   seen: readonly Student[] = [],
+): CurrentDecisions {
+  if (roster === undefined || kept.length === 0) return { decisions: kept, stranded: [] };
+  const byId = new Map(roster.map((student) => [keyOf(student.id), student]));
+  const [listed, changeOf] = [new PersonIndex(roster), idChangeSearch(roster, seen)];
+  const stranded: StrandedDecision[] = [];
+  const decisions = followIds(kept, handIns, roster, seen).map((decision) => {
+    const { line, student = '' } = decision;
+    if (line === undefined) return decision;
+    const holder = byId.get(keyOf(student));
+    if (holder === undefined) {
+      const [same, other] = listed.linesOf(line);
+      return same === undefined || other !== undefined
+        ? decision
+        : { ...decision, student: same.id };
+    }
+    const change = changeOf(line, holder);
+    if (change === undefined) return decision;
+    if (change.successor === undefined) stranded.push({ ...change, decision: decision.id, line });
+    return { ...decision, student: change.successor?.id };
+  });
+  return { decisions, stranded };
+}
+
+/**
+ * A decision keeps the id that its student had then: another column of the roster, or without a roster the name of a hand-in.
+ * Personal names and platforms' numbers are not compared, because they may equal the id of a student who has left. If that id
+ * is on no line of today, the line that had it leads to the student.
+ */
+function followIds(
+  decisions: readonly Decision[],
+  handIns: readonly HandIn[],
+  roster: readonly Student[],
+  seen: readonly Student[],
 ): readonly Decision[] {
-  if (roster === undefined || decisions.length === 0) return decisions;
   const singles = roster.map(alone);
   const owners = new Map<string, Set<string>>();
   for (const { members, handIns: own } of attribute(handIns, singles).parties) {

@@ -1,8 +1,11 @@
-// Decisions and some files name a student only by the id. If a roster gives that id to another student, they reach the wrong one.
+// Some files, and the decisions of earlier versions, name a student only by the id. If a roster gives that id to another
+// student, they may reach the wrong one.
 
+import type { Decision } from '../class/records.ts';
 import type { Gradebook } from './gradebook.ts';
+import { idChangeSearch } from './id-change.ts';
 import type { Student } from './roster.ts';
-import { hasOtherNumbers, nameOf, PersonIndex } from './same-person.ts';
+import { PersonIndex } from './same-person.ts';
 import { keyOf } from './student-index.ts';
 
 /**
@@ -14,37 +17,55 @@ export function reusedIdSentence(
   roster: readonly Student[],
   seen: readonly Student[],
 ): (student: Student) => string | undefined {
-  const [listed, lines] = [new PersonIndex(roster), new PersonIndex(seen)];
-  const names = new Set(roster.map(nameOf));
-  const isOfAnother = (line: Student, student: Student): boolean =>
-    hasOtherNumbers(line, student) || names.has(nameOf(line)) || listed.linesOf(line).length > 1;
+  const [changeOf, lines] = [idChangeSearch(roster, seen), new PersonIndex(seen)];
   return (student) => {
     const other = lines
       .linesOf(student)
-      .filter((line) => keyOf(line.id) === keyOf(student.id) && nameOf(line) !== nameOf(student))
-      .find((line) => isOfAnother(line, student));
-    return (
-      other && `The id ${student.id} was that of ${other.name}, and is now that of ${student.name}`
-    );
+      .find((line) => keyOf(line.id) === keyOf(student.id) && changeOf(line, student));
+    if (other === undefined) return undefined;
+    const earlier = other.name === student.name ? `another ${other.name}` : other.name;
+    return `The id ${student.id} was that of ${earlier}, and is now that of ${student.name}`;
   };
 }
 
-/** Returns a warning for each id that another student had, if a decision or a hand-in has that id. */
-export function reusedIdWarnings(book: Gradebook, seen: readonly Student[]): readonly string[] {
+/**
+ * Returns warnings of the decisions and hand-ins that reach a student only by an id that another student had.
+ *
+ * @param decisions those with their student's line need no warning
+ */
+export function reusedIdWarnings(
+  book: Gradebook,
+  seen: readonly Student[],
+  decisions: readonly Decision[] = [],
+): readonly string[] {
   const sentenceOf = reusedIdSentence(
     book.students.map(({ student }) => student),
     seen,
   );
+  const withLine = new Set(decisions.flatMap(({ id, line }) => (line === undefined ? [] : id)));
   return book.students.flatMap(({ student, attempts, comments }) => {
     const sentence = sentenceOf(student);
     if (sentence === undefined) return [];
-    const hasId = (name: string): boolean => keyOf(name) === keyOf(student.id);
+    const hasId = (name = ''): boolean => keyOf(name) === keyOf(student.id);
     const overrides = book.rulings.overrides.filter((one) => hasId(one.student));
+    const handIns = attempts.map(({ handIn }) => handIn);
     const gets = [
-      ...[...overrides, ...comments].map(({ decision }) => `decision ${decision}`),
-      ...(attempts.some(({ handIn }) => hasId(handIn.student)) ? ['the files of that name'] : []),
+      ...[...overrides, ...comments]
+        .filter(({ decision }) => !withLine.has(decision))
+        .map(
+          ({ decision }) =>
+            `decision ${decision}. Withdraw it, and make it again for the right student.`,
+        ),
+      ...handIns
+        .filter((one) => hasId(one.student) && one.belongsTo === undefined)
+        .map((one) => `the hand-in ${one.student}. Name its student in whose.csv.`),
+      ...handIns
+        .filter((one) => hasId(one.belongsTo) && !hasId(one.student))
+        .map(
+          (one) =>
+            `the hand-in ${one.student} by whose.csv. Check that line: it does not say which of the two it means, so this warning stays.`,
+        ),
     ];
-    if (gets.length === 0) return [];
-    return `${sentence}, who gets ${gets.join(' and ')}. The class does not record which of the two was meant, so this warning stays. Withdraw a decision that is not theirs, and name the student of such a file in whose.csv.`;
+    return [...new Set(gets)].map((text) => `${sentence}, who gets ${text}`);
   });
 }

@@ -44,16 +44,21 @@ export const commentDataSchema = z.strictObject({ text: z.string() });
 /** `data` of a `withdraw`: the number of the decision that it takes back. */
 export const withdrawDataSchema = z.strictObject({ decision: z.int() });
 
+/** The numbers of the decisions that are taken back. */
+export function withdrawnIn(decisions: readonly Decision[]): ReadonlySet<number> {
+  return new Set(
+    decisions.flatMap(({ kind, data }) =>
+      kind === 'withdraw' ? (withdrawDataSchema.safeParse(data).data?.decision ?? []) : [],
+    ),
+  );
+}
+
 /**
  * Finds the valid decisions. Decisions are never removed: a later `withdraw` takes one back, and of two overrides of the same
  * points the later one holds.
  */
 export function rulingsOf(decisions: readonly Decision[]): Rulings {
-  const withdrawn = new Set(
-    decisions.flatMap(({ kind, data }) =>
-      kind === 'withdraw' ? (withdrawDataSchema.safeParse(data).data?.decision ?? []) : [],
-    ),
-  );
+  const withdrawn = withdrawnIn(decisions);
   const voided = new Map<string, Voided>();
   const overrides = new Map<string, Override>();
   const comments: Comment[] = [];

@@ -28,6 +28,16 @@ export function hasOtherNumbers(one: Student, other: Student): boolean {
   return common.length > 0 && common.every((key) => one[key] !== other[key]);
 }
 
+/** Whether a student has an email or a number of a line, other than its id. */
+export function keepsIdentifier(line: Student, student: Student): boolean {
+  return (['email', ...NUMBERS] as const).some((key) => {
+    const cell = line[key];
+    return (
+      isGiven(cell) && keyOf(cell) !== keyOf(line.id) && keyOf(cell) === keyOf(student[key] ?? '')
+    );
+  });
+}
+
 function commonNumbers(one: Student, other: Student): readonly (typeof NUMBERS)[number][] {
   return NUMBERS.filter((key) => isGiven(one[key]) && isGiven(other[key]));
 }

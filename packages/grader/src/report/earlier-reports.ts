@@ -3,8 +3,11 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as z from 'zod';
+import { rosterLineSchema } from '../class/records.ts';
 import type { Gradebook } from '../gradebook/gradebook.ts';
+import { idChangeSearch } from '../gradebook/id-change.ts';
 import { pointsText } from '../gradebook/points.ts';
+import type { Student } from '../gradebook/roster.ts';
 import type { StudentGrade } from '../gradebook/student-grade.ts';
 import { keyOf } from '../gradebook/student-index.ts';
 import type { FollowUp } from './follow-up.ts';
@@ -89,14 +92,35 @@ export function changesSinceReports(
 ): ReportChanges {
   const all = readGrades(join(folder, GRADES), earlierGrade);
   const { round, worth } = all[0] ?? {};
-  if (round === book.round.name) return { fallen: fallenSince(lastFinal(all, keptScores), book) };
+  const current = currentIds(folder, book);
+  if (round === book.round.name)
+    return { fallen: fallenSince(lastFinal(all, keptScores).flatMap(current), book) };
   const other = round === undefined ? {} : { otherRound: round };
   const kept = keptScores === undefined ? [] : readGrades(keptScores, earlierGrade);
   if (kept[0]?.round === book.round.name)
     return { ...other, fallen: fallenSince(kept, book), isByKeptScores: true };
   return round !== undefined && worth !== book.students[0]?.worth
     ? { ...other, fallen: [], hasOtherScale: true }
-    : { ...other, fallen: fallenSince(all, book) };
+    : { ...other, fallen: fallenSince(all.flatMap(current), book) };
+}
+
+/** Returns a function that gives a grade of the folder's reports to its student, if another student has the id now. */
+function currentIds(folder: string, book: Gradebook): (grade: EarlierGrade) => EarlierGrade[] {
+  const schema = z.object({ student: rosterLineSchema });
+  const lines = readGrades(join(folder, GRADES), schema).map(({ student }) => student);
+  const roster = book.students.map(({ student }) => student);
+  const changeOf = idChangeSearch(roster, lines);
+  const byId = (all: readonly Student[]) => new Map(all.map((one) => [keyOf(one.id), one]));
+  const [earlier, today] = [byId(lines), byId(roster)];
+  return (grade) => {
+    const id = keyOf(grade.student.id);
+    const [line, holder] = [earlier.get(id), today.get(id)];
+    const change = line && holder && changeOf(line, holder);
+    if (change === undefined) return [grade];
+    const [student, other] = change.successor === undefined ? change.namesakes : [change.successor];
+    if (student === undefined || other !== undefined) return [];
+    return [{ ...grade, student: { ...grade.student, id: student.id } }];
+  };
 }
 
 function fallenSince(all: readonly EarlierGrade[], book: Gradebook): readonly FollowUp[] {

@@ -18,7 +18,7 @@ import { whyUnrun } from './unrun.ts';
 import { waitingFiles } from './waiting-files.ts';
 
 type Book = Pick<Gradebook, 'students' | 'rubric'> &
-  Partial<Pick<Gradebook, 'unclaimed' | 'rulings'>>;
+  Partial<Pick<Gradebook, 'unclaimed' | 'rulings' | 'stranded'>>;
 
 /** A student who needs attention before the grades are final. */
 export interface FollowUp {
@@ -44,6 +44,7 @@ export function followUps(book: Book): readonly FollowUp[] {
       waitingFileOf(grade),
       reassigned.get(student),
       disagreement(grade),
+      ...strandedDecisions(student, book),
       loweredByHand(grade, book),
       raisedAboveWorth(grade),
       noRow === undefined ? undefined : `not in moodle.csv: ${noRow}`,
@@ -125,6 +126,14 @@ function disagreement({ student, partners, attempts, attempt }: StudentGrade): s
   if (size < 2) return undefined;
   const sender = senderOf(attempt.handIn)?.name ?? attempt.handIn.student;
   return `the group "${student.group}" has different code from ${size} members, and that of ${sender} counts for all`;
+}
+
+function strandedDecisions(student: Student, { stranded = [] }: Book): readonly string[] {
+  return stranded
+    .filter(({ holder, namesakes }) => holder === student || namesakes.includes(student))
+    .map(
+      ({ decision, line }) => `decision ${decision} about ${line.name} as ${line.id} has no effect`,
+    );
 }
 
 /** A better hand-in or a void may have come after an override. One of the whole score may even be older than the first hand-in. */

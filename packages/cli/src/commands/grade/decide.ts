@@ -35,7 +35,7 @@ export function aboutStudent(command: Command, onTest: string): Command {
 
 /** A decision before it is kept: its number, time and author are added then. */
 type NewDecision = Pick<Decision, 'kind'> &
-  Partial<Pick<Decision, 'student' | 'test' | 'data' | 'why'>>;
+  Partial<Pick<Decision, 'student' | 'line' | 'test' | 'data' | 'why'>>;
 
 /** Stores a decision, and prints the command that updates the reports. */
 export async function decide(
@@ -85,7 +85,8 @@ export async function decideOn(
   return decide(options, context, async (store, round, rules) => {
     const roster = await rosterFor(rules, context);
     await expectNotLeft(student, store, round, roster);
-    const { id } = await studentNamed(student, round, await store.handIns(round), roster);
+    const line = await studentNamed(student, round, await store.handIns(round), roster);
+    const { id } = line;
     const test = options.test === undefined ? undefined : testNamed(options.test, round);
     const { decided, message } = await make(id, test, round, rules);
     const { rememberRoster } = await import('@netsplit/grader');
@@ -94,7 +95,7 @@ export async function decideOn(
       decided: {
         ...decided,
         student: id,
-        ...(roster !== undefined && { hadRoster: true }),
+        ...(roster !== undefined && { hadRoster: true, line }),
         ...(test === undefined ? {} : { test }),
       },
       message,

@@ -90,13 +90,20 @@ export async function doubtsAboutIds(
   const { reusedIdSentence, seenStudents } = await import('@netsplit/grader');
   const self = listed.find(({ id }) => id === plan.student);
   const reused = self && reusedIdSentence(listed, await seenStudents(store, round))(self);
-  const staying = (await store.decisions(round)).filter(({ id }) => !plan.decisions.includes(id));
+  const decisions = await store.decisions(round);
+  const staying = decisions.filter(({ id }) => !plan.decisions.includes(id));
+  const doubtful = decisions.filter(
+    ({ id, line }) =>
+      plan.stranded?.includes(id) === true ||
+      (reused !== undefined && line === undefined && plan.decisions.includes(id)),
+  );
   const ids = new Set(plan.lines?.map(({ id }) => id));
   for (const { id } of listed) ids.delete(id);
   return [
-    ...(reused === undefined || plan.decisions.length === 0
-      ? []
-      : [`${reused}. Every decision about that id goes, whichever of the two it meant.`]),
+    ...doubtful.map(
+      ({ id, student }) =>
+        `Decision ${id} goes, too. Two students have had its id ${student}, and it may be about either.`,
+    ),
     ...[...ids]
       .filter((id) => staying.some(({ student }) => student === id))
       .map(

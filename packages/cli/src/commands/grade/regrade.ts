@@ -106,6 +106,7 @@ async function regrade(
       by: options.by ?? userInfo().username,
       why: options.why ?? (options.errors === true ? 'the grader had failed' : 'asked for'),
       ...(named === undefined ? {} : { student: named.id }),
+      ...(named !== undefined && rules.roster !== undefined && { line: named }),
       ...(tests === undefined ? {} : { data: { tests } }),
     });
     const { signal, release } = untilStopped();

@@ -170,7 +170,10 @@ export async function writeRoundReports(
   const isAnonymous = options.anonymous === true;
   const ofNames = isAnonymous
     ? []
-    : [...earlierNameWarnings(named), ...reusedIdWarnings(named, seen)];
+    : [
+        ...earlierNameWarnings(named),
+        ...reusedIdWarnings(named, seen, await store.decisions(round)),
+      ];
   for (const warning of [...capWarnings(named), ...ofNames])
     context.terminal.say(context.terminal.colours.yellow(warning));
   if (rules.facts.length > 0) {
@@ -272,6 +275,13 @@ export function saySummary(book: Gradebook, folder: string, { terminal, desk }: 
     if (ids.has(student.trim().toLowerCase())) continue;
     terminal.say(
       yellow(`Decision ${decision} has no effect: the class has no student ${student}.`),
+    );
+  }
+  for (const { decision, line, holder } of book.stranded ?? []) {
+    terminal.say(
+      yellow(
+        `Decision ${decision} has no effect: it was about ${line.name} as ${line.id}, and that is now ${holder.name}. Withdraw it, and make it again for the right student.`,
+      ),
     );
   }
   const { voided, overrides, comments } = book.rulings;

@@ -4,6 +4,7 @@ import { type Context, examples, type Finish } from '../../command.ts';
 import { InputError } from '../../errors.ts';
 import { decide, type DecideOptions, byAuthor } from './decide.ts';
 import { optionsOf } from './chosen-class.ts';
+import { rosterFor } from './gradebook.ts';
 
 const CAN_BE = ['void', 'override', 'comment'];
 
@@ -15,7 +16,7 @@ export function defineWithdraw(command: Command, context: Context, finish: Finis
     .addHelpText('after', examples(['npx netsplit grade withdraw 3 --out results/', '']))
     .action(async (number: string, _options: unknown, own: Command) => {
       finish(
-        await decide(optionsOf<DecideOptions>(own), context, async (store, round) => {
+        await decide(optionsOf<DecideOptions>(own), context, async (store, round, rules) => {
           const decisions = await store.decisions(round);
           const decision = decisions.find(({ id }) => String(id) === number);
           if (decision === undefined || !CAN_BE.includes(decision.kind)) {
@@ -37,10 +38,16 @@ export function defineWithdraw(command: Command, context: Context, finish: Finis
             )
           )
             throw new InputError(`Decision ${id} is taken back already.`);
-          const { rulingsOf } = await import('@netsplit/grader');
-          const before = rulingsOf(decisions).overrides.map((one) => one.decision);
+          const { rulingsOf, seenStudents, withCurrentIds } = await import('@netsplit/grader');
+          const { decisions: current } = withCurrentIds(
+            decisions,
+            await store.handIns(round),
+            await rosterFor(rules, context),
+            await seenStudents(store, round),
+          );
+          const before = rulingsOf(current).overrides.map((one) => one.decision);
           const revived = rulingsOf([
-            ...decisions,
+            ...current,
             { ...decision, id: -1, ...decided },
           ]).overrides.find((one) => !before.includes(one.decision));
           const again =

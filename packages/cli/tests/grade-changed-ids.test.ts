@@ -1,0 +1,144 @@
+// A roster gives a student's id to another student. No decision may reach the wrong one.
+
+import { openClass } from '@netsplit/grader';
+import { expect, test } from 'vitest';
+import { BOB, classOf } from './changing-roster.ts';
+
+async function classWith(out: string, head: string) {
+  const made = await classOf(out, BOB);
+  return {
+    ...made,
+    roster: (...lines: string[]) => made.write('roster.csv', [head, ...lines, ''].join('\n')),
+    points: () =>
+      Object.fromEntries(
+        made
+          .read('reports/grades.jsonl')
+          .trim()
+          .split('\n')
+          .map((line) => JSON.parse(line))
+          .map(({ student, points }) => [student.email ?? student.name, points]),
+      ),
+  };
+}
+
+const NUMBERED = 'student,name,email,github';
+const [ALICE_AT, BOB_AT] = ['Alice Liddell,a@u.example,alice', 'Bob Marsh,b@u.example,bob'];
+
+test('an override follows its student when the rows get new numbers', async () => {
+  const { roster, grade, points } = await classWith('renumbered', NUMBERED);
+  roster(`1,${BOB_AT}`, `2,${ALICE_AT}`);
+  await grade('override', '2', '0.5', '--why', 'copied');
+  await grade('report');
+  const before = points();
+  roster(`1,${ALICE_AT}`, `2,${BOB_AT}`);
+  const said = await grade('report');
+  expect(points()).toEqual(before);
+  expect(said).not.toMatch(/lower than|was that of|no effect/);
+  expect(await grade('forget', 'Bob Marsh')).toContain('0 decisions');
+  expect(await grade('forget', 'Alice Liddell')).toContain('1 decision');
+});
+
+test('an override follows one of two namesakes who swap their ids', async () => {
+  const { roster, grade, points } = await classWith('namesakes', 'student,name,email');
+  roster('1,Wei Chen,w@u.example', '2,Wei Chen,y@u.example');
+  await grade('override', '1', '1', '--why', 'oral exam');
+  roster('2,Wei Chen,w@u.example', '1,Wei Chen,y@u.example');
+  await grade('report');
+  expect(points()).toEqual({ 'w@u.example': 1, 'y@u.example': 0 });
+});
+
+test('a report names the fallen score of a student who has a new number', async () => {
+  const { roster, grade } = await classWith('fallen', NUMBERED);
+  roster(`1,${BOB_AT}`, `2,${ALICE_AT}`);
+  await grade('report');
+  roster(`1,${ALICE_AT}`, `2,${BOB_AT}`);
+  await grade('override', 'bob', '0', '--why', 'copied');
+  const said = await grade('report');
+  expect(said).toContain('Bob Marsh: 6 → 0');
+  expect(said).not.toContain('Alice Liddell:');
+});
+
+test('a newcomer who gets a login does not get its override', async () => {
+  const { roster, grade, points } = await classWith('newcomer', 'student,name,email,sis id');
+  roster('wchen,Wei Chen,w@u.example,s1');
+  await grade('override', 'wchen', '1', '--why', 'oral exam');
+  roster('wchen,Wendy Chen,y@u.example,s9');
+  expect(await grade('report')).toContain(
+    'Decision 1 has no effect: it was about Wei Chen as wchen, and that is now Wendy Chen.',
+  );
+  expect(points()).toEqual({ 'y@u.example': 0 });
+  expect(await grade('report', '--anonymous')).not.toContain('Chen');
+});
+
+test('a decision waits after two emails are swapped, until it is withdrawn', async () => {
+  const { roster, grade, points, read } = await classWith('swapped', 'name,email');
+  roster('Ada King,d@u.example', 'Di Prince,k@u.example');
+  await grade('override', 'Di Prince', '1', '--why', 'oral exam');
+  roster('Ada King,k@u.example', 'Di Prince,d@u.example');
+  expect(await grade('report')).toContain('Decision 1 has no effect: it was about Di Prince');
+  expect(points()).toEqual({ 'k@u.example': 0, 'd@u.example': 0 });
+  expect(read('reports/follow-up.csv')).toMatch(/Ada King.*decision 1[^]*Di Prince.*decision 1/);
+  for (const name of ['Ada King', 'Di Prince'])
+    expect(await grade('forget', name)).toMatch(/Decision 1 goes[^]*1 decision/);
+
+  await grade('override', 'Ada King', '2', '--why', 'a slip');
+  expect(await grade('withdraw', '2')).not.toContain('holds again');
+  await grade('withdraw', '1');
+  await grade('override', 'Ada King', '0.5', '--why', 'late');
+  await grade('override', 'Di Prince', '1', '--why', 'oral exam');
+  expect(await grade('report')).not.toMatch(/no effect|was that of/);
+  expect(points()).toEqual({ 'k@u.example': 0.5, 'd@u.example': 1 });
+});
+
+test('a student with a new name keeps an override, also beside a namesake', async () => {
+  const { roster, grade, points } = await classWith('renamed', 'student,name,email');
+  roster('1,Wei Chen,w@u.example', '2,Wei Chen,y@u.example');
+  await grade('override', '1', '1', '--why', 'oral exam');
+  roster('1,William Chen,w@u.example', '2,Wei Chen,y@u.example');
+  expect(await grade('report')).not.toMatch(/no effect|was that of/);
+  expect(points()).toEqual({ 'w@u.example': 1, 'y@u.example': 0 });
+});
+
+test('a decision waits after two names are swapped', async () => {
+  const { roster, grade } = await classWith('names', 'student,name,email');
+  roster('1,Ada King,d@u.example', '2,Di Prince,k@u.example');
+  await grade('comment', 'Ada King', 'Please see me.');
+  roster('1,Di Prince,d@u.example', '2,Ada King,k@u.example');
+  expect(await grade('report')).toContain('Decision 1 has no effect: it was about Ada King');
+});
+
+test('a decision of an earlier version stays with its id, with a warning', async () => {
+  const { roster, grade, points, folder } = await classWith('earlier', NUMBERED);
+  roster(`1,${BOB_AT}`, `2,${ALICE_AT}`);
+  await grade('report');
+  const store = await openClass({ out: folder });
+  const data = { points: 0.5 };
+  for (const round of await store.rounds())
+    await store.decide(round, { kind: 'override', student: '2', by: 'me', why: 'copied', data });
+  await store.close();
+  roster(`1,${ALICE_AT}`, `2,${BOB_AT}`);
+  expect(await grade('report')).toContain(
+    'The id 2 was that of Alice Liddell, and is now that of Bob Marsh, who gets decision 1.',
+  );
+  expect(points()['b@u.example']).toBe(0.5);
+  expect(await grade('forget', 'Bob Marsh')).toContain('Decision 1 goes');
+});
+
+test('a report warns of a file that has a swapped id, until whose.csv decides it', async () => {
+  const { roster, write, grade } = await classWith('files', 'student,name,email');
+  roster('alice,Bob Marsh,b@u.example', 'bob,Alice Liddell,a@u.example');
+  await grade('report');
+  roster('bob,Bob Marsh,b@u.example', 'alice,Alice Liddell,a@u.example');
+  expect(await grade('report')).toContain('Bob Marsh, who gets the hand-in bob.');
+  write('whose.csv', 'name,student\nalice,alice\nbob,bob\n');
+  expect(await grade('report')).not.toContain('was that of');
+});
+
+test('a report warns of a line of whose.csv whose id another student has now', async () => {
+  const { roster, write, grade } = await classWith('answers', 'student,name,email');
+  roster('1,Ada King,k@u.example', '2,Di Prince,d@u.example');
+  write('whose.csv', 'name,student\nalice,1\nbob,nobody\n');
+  await grade('report');
+  roster('2,Ada King,k@u.example', '1,Di Prince,d@u.example');
+  expect(await grade('report')).toContain('Di Prince, who gets the hand-in alice by whose.csv.');
+});
