@@ -142,3 +142,26 @@ test('a report warns of a line of whose.csv whose id another student has now', a
   roster('2,Ada King,k@u.example', '1,Di Prince,d@u.example');
   expect(await grade('report')).toContain('Di Prince, who gets the hand-in alice by whose.csv.');
 });
+
+test('a time under an earlier email still makes the hand-in late', async () => {
+  const { roster, write, grade, points } = await classWith('times', NUMBERED);
+  const late = { kind: 'percent', percentADay: 50 };
+  write('rubric.json', JSON.stringify({ netsplitRubric: 1, dueAt: '2026-10-05T00:00:00Z', late }));
+  write('times.csv', 'student,time\nb@u.example,2026-10-05T12:00:00Z\n');
+  roster(`1,${BOB_AT}`, `2,${ALICE_AT}`);
+  await grade('report');
+  roster('1,Bob Marsh,new@u.example,bob', `2,${ALICE_AT}`);
+  expect(await grade('report')).not.toContain('is not used');
+  expect(points()['new@u.example']).toBe(3);
+});
+
+test('a report prints namesakes with their ids', async () => {
+  const { roster, grade } = await classWith('printed', NUMBERED);
+  roster('1,Wei Chen,w@u.example,bob', '2,Wei Chen,y@u.example,alice', '3,Di Prince,,');
+  await grade('report');
+  await grade('override', '1', '0', '--why', 'copied');
+  const said = await grade('report');
+  expect(said).toContain('Wei Chen (1): an override sets 0 points');
+  expect(said).toContain('Wei Chen (1): 6 → 0');
+  expect(said).toContain('Di Prince: handed in nothing');
+});

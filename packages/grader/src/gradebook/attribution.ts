@@ -63,7 +63,7 @@ export function attribute(
       continue;
     }
     const today = belongsTo === undefined ? ownersOf(handIn) : index.find(belongsTo, undefined);
-    const owners = today.length > 0 ? today : earlierOwnersOf(handIn, belongsTo);
+    const owners = today.length > 0 ? today : earlierOwnersOf(belongsTo ?? handIn);
     const [members, other] = owners;
     if (members === undefined || other !== undefined) {
       const why =
@@ -106,17 +106,17 @@ function acrossNames(
   };
 }
 
-/** Finds the students of a hand-in by the names that they had on earlier rosters. A name that a student who has left had, too, finds nobody. */
-function byEarlierLines(
+/** Finds the students of a hand-in or a name by earlier rosters. A name that a student who has left had, too, finds nobody. */
+export function byEarlierLines(
   parties: readonly (readonly Student[])[],
   seen: readonly Student[],
-): (handIn: HandIn, belongsTo: string | undefined) => readonly (readonly Student[])[] {
+): (sought: HandIn | string) => readonly (readonly Student[])[] {
   const partyOf = new Map(parties.flatMap((members) => members.map((one) => [one, members])));
   const listed = new PersonIndex(parties.flat());
   const index = new StudentIndex(seen.map((line) => [alone(line)]));
-  return (handIn, belongsTo) => {
+  return (sought) => {
     const lines =
-      belongsTo === undefined ? index.ownersOf(handIn) : index.find(belongsTo, undefined);
+      typeof sought === 'string' ? index.find(sought, undefined) : index.ownersOf(sought);
     const students = lines.flat().map((line) => listed.linesOf(line));
     if (students.some(({ length }) => length === 0)) return [];
     return [...new Set(students.flat().map((student) => partyOf.get(student) ?? []))];

@@ -66,7 +66,7 @@ export function gradebookOf(input: GradebookInput): Gradebook {
   const rulings = rulingsOf(current.decisions);
   const { unclaimed, ...attributed } = attribute(withFacts(input.handIns, facts), roster, seen);
   const own = new Set(input.handIns.map(({ student }) => keyOf(student)));
-  const { parties, unused } = withTimes(attributed.parties, facts, own, rubric.timeZone);
+  const { parties, unused } = withTimes(attributed.parties, facts, own, rubric.timeZone, seen);
   const waiting = unclaimed.filter(({ isDecided }) => !isDecided).length;
   const grades = parties.flatMap((party) =>
     party.members.map((student) =>

@@ -1,8 +1,9 @@
 import type { HandIn } from '../class/records.ts';
 import { isoOf } from '../intake/written-time.ts';
 import { type HandInFact, withTimeOf } from './hand-in-facts.ts';
-import { inOrder, type Party } from './attribution.ts';
+import { byEarlierLines, inOrder, type Party } from './attribution.ts';
 import { MINUTE_MS } from './instant.ts';
+import type { Student } from './roster.ts';
 import { keyOf, StudentIndex } from './student-index.ts';
 
 /** A line of the table of times that gives its time to no hand-in. */
@@ -19,14 +20,17 @@ export interface UnusedTime {
  *
  * @param used names of hand-ins that have their times already
  * @param timeZone the zone of a platform's local times, which count where the table has none
+ * @param seen the lines of earlier rosters: the table may have a student's earlier name
  */
 export function withTimes(
   parties: readonly Party[],
   facts: readonly HandInFact[],
   used: ReadonlySet<string>,
   timeZone?: string,
+  seen: readonly Student[] = [],
 ): { readonly parties: readonly Party[]; readonly unused: readonly UnusedTime[] } {
-  const index = new StudentIndex(parties.map(({ members }) => members));
+  const groups = parties.map(({ members }) => members);
+  const [index, earlierOwnersOf] = [new StudentIndex(groups), byEarlierLines(groups, seen)];
   const timed = new Map(parties.map((party) => [party.members, party]));
   const byName = handInsByName(parties);
   const unused: UnusedTime[] = [];
@@ -45,7 +49,8 @@ export function withTimes(
       );
       continue;
     }
-    const [members, other] = index.find(name, name);
+    const today = index.find(name, name);
+    const [members, other] = today.length > 0 ? today : earlierOwnersOf(name);
     const party = members === undefined ? undefined : timed.get(members);
     if (party === undefined || other !== undefined) {
       const why =
@@ -126,4 +131,4 @@ function latestPlace(name: string, { members, handIns }: Party): number {
   return members.length > 1 && own >= 0 ? own : handIns.length - 1;
 }
 
-const NOTHING = 'this student has no hand-in';
+const NOTHING = 'no hand-in is matched with this student';

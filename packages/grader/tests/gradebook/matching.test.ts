@@ -233,7 +233,7 @@ describe('a table of times', () => {
     });
     expect(unusedTimes).toEqual([
       { name: 'eve', line: 2, why: 'the roster has no student of this name' },
-      { name: '0077', line: 3, why: 'this student has no hand-in' },
+      { name: '0077', line: 3, why: 'no hand-in is matched with this student' },
     ]);
   });
 });

@@ -1,17 +1,19 @@
-import type { KeptRound, ReportChanges } from '@netsplit/grader';
+import type { Gradebook, ReportChanges } from '@netsplit/grader';
 import type { Context } from '../../command.ts';
 import { count } from '../../terminal/count.ts';
+import { shownName } from './shown-name.ts';
 
 const MOST_TOLD = 8;
 
 /** Says that new reports replace those of another round, and warns of scores that have fallen. */
 export function sayReportChanges(
   changes: ReportChanges,
-  { round }: KeptRound,
+  book: Gradebook,
   folder: string,
   { laterRound, forgotten }: { readonly laterRound?: string; readonly forgotten?: string },
   { terminal, desk }: Context,
 ): void {
+  const { round } = book;
   const { otherRound, isByKeptScores = false, hasOtherScale = false } = changes;
   // A later round says nothing about the scores that an earlier one had.
   const isComparable =
@@ -30,6 +32,7 @@ export function sayReportChanges(
   warn(
     `${count(fallen.length, 'score')} ${fallen.length === 1 ? 'is' : 'are'} lower than in ${reports}:`,
   );
-  for (const { student, why } of fallen.slice(0, MOST_TOLD)) warn(`  ${student.name}: ${why}`);
+  for (const { student, why } of fallen.slice(0, MOST_TOLD))
+    warn(`  ${shownName(student, book)}: ${why}`);
   if (fallen.length > MOST_TOLD) warn(`  … and ${fallen.length - MOST_TOLD} more.`);
 }

@@ -204,7 +204,7 @@ export async function writeRoundReports(
     stories: isAnonymous ? [] : await failureStories(store, round, workTitles(desk.catalogue())),
     ...(assignment === undefined ? {} : { assignment }),
   });
-  if (changes !== undefined) sayReportChanges(changes, round, folder, options, context);
+  if (changes !== undefined) sayReportChanges(changes, book, folder, options, context);
   if (isUsualFolder && scores !== undefined) writeWhole(scores, scoresToKeep(book, scores));
   if (isUsualFolder) {
     rememberOptions(options, round.round.name, context);
