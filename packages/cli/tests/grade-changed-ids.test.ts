@@ -3,6 +3,7 @@
 import { openClass } from '@netsplit/grader';
 import { expect, test } from 'vitest';
 import { BOB, classOf } from './changing-roster.ts';
+import { writeGradedRound } from './graded-class.ts';
 
 async function classWith(out: string, head: string) {
   const made = await classOf(out, BOB);
@@ -164,4 +165,39 @@ test('a report prints namesakes with their ids', async () => {
   expect(said).toContain('Wei Chen (1): an override sets 0 points');
   expect(said).toContain('Wei Chen (1): 6 → 0');
   expect(said).toContain('Di Prince: handed in nothing');
+});
+
+test.each([
+  ['with emails', 'a@u.example', 'b@u.example'],
+  ['without emails', '', ''],
+])(
+  'a student %s who leaves gives nothing to the next row, and can be forgotten',
+  async (how, a, b) => {
+    const { roster, grade, gradeIn, points, holding } = await classWith(`left ${how}`, NUMBERED);
+    await gradeIn('mended', 'forget', '--whole-round', '--yes');
+    const cem = 'Cem Yildiz,c@u.example,';
+    roster(`1,Bob Marsh,${b},bob`, `2,Alice Liddell,${a},alice`, `3,${cem}`);
+    await grade('override', 'Alice Liddell', '1', '--test', 'A1', '--why', 'a slip');
+    roster(`1,Bob Marsh,${b},bob`, `2,${cem}`);
+    const said = await grade('report');
+    expect(points()['c@u.example']).toBe(0);
+    expect(said).toMatch(/alice is of .*Alice Liddell.*, who has left/);
+    expect(said).toContain('Decision 1 has no effect: it was about Alice Liddell');
+    expect(await grade('forget', 'Cem Yildiz')).toMatch(/0 hand-ins .* 0 decisions/);
+    expect(await grade('forget', 'Alice Liddell', '--yes')).toMatch(/1 hand-in,.* 1 decision/);
+    expect(holding('Liddell')).toEqual([]);
+  },
+);
+
+test('an earlier round keeps its groups when the rows get new numbers', async () => {
+  const { roster, grade, gradeIn, points, folder } = await classWith('groups', `${NUMBERED},group`);
+  const [cem, di] = ['Cem Yildiz,c@u.example,', 'Di Prince,d@u.example,'];
+  roster(`1,${BOB_AT},g`, `2,${cem},g`, `3,${di},`);
+  await grade('report');
+  const before = points();
+  await writeGradedRound(folder, 'spring', 'starter', '2027-03-01T08:00:00.000Z');
+  roster(`1,${cem},`, `2,${di},`, `3,${BOB_AT},`);
+  await gradeIn('spring', 'report');
+  await grade('report');
+  expect(points()).toEqual(before);
 });

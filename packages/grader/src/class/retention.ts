@@ -24,7 +24,7 @@ export async function forgetStudent(
   store: ClassStore,
   round: KeptRound,
   plan: Pick<ForgetPlan, 'handIns' | 'submissions' | 'decisions'> &
-    Partial<Pick<ForgetPlan, 'names' | 'heir' | 'mentions' | 'lines'>>,
+    Partial<Pick<ForgetPlan, 'names' | 'heir' | 'mentions' | 'lines' | 'passedOn'>>,
   by: string,
 ): Promise<Forgotten> {
   for (const name of plan.heir?.names ?? []) await store.assign(round, name, plan.heir?.id);
@@ -77,7 +77,7 @@ export async function forgetStudent(
     );
     const reworded = (plan.mentions ?? []).filter(({ texts }) => texts.length > 0);
     for (const { decision } of reworded) await replaceDecision(sql, round, decision);
-    await forgetSeen(sql, round, plan.lines ?? []);
+    await forgetSeen(sql, round, plan.lines ?? [], plan.passedOn);
     const counts = {
       handIns: handIns.length,
       submissions: submissions.length,

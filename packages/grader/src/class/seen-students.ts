@@ -3,8 +3,8 @@
 
 import { createHmac } from 'node:crypto';
 import * as z from 'zod';
+import { linesOfStudentSearch } from '../gradebook/id-change.ts';
 import type { Student } from '../gradebook/roster.ts';
-import { PersonIndex } from '../gradebook/same-person.ts';
 import { rosterLineSchema } from './records.ts';
 import type { Sql } from './sql.ts';
 import type { ClassStore, KeptRound } from './store.ts';
@@ -73,15 +73,15 @@ export async function groupsOfRound(
   round: KeptRound,
 ): Promise<(roster: readonly Student[]) => readonly Student[]> {
   const seen = await seenStudents(store, round);
-  const lines = new PersonIndex(seen);
-  const places = new Map<Student, number>(seen.map((line, at) => [line, at]));
-  const regrouped = ({ group: _today, ...student }: Student): Student => {
-    const newest = Math.max(...lines.linesOf(student).map((line) => places.get(line) ?? 0));
-    const { group } = seen[newest] ?? {};
-    return group === undefined ? student : { ...student, group };
+  return (roster) => {
+    const linesOf = linesOfStudentSearch(roster, seen);
+    if (roster.every((student) => linesOf(student).length === 0)) return roster;
+    return roster.map((listed) => {
+      const { group: _today, ...student } = listed;
+      const { group } = linesOf(listed).at(-1) ?? {};
+      return group === undefined ? student : { ...student, group };
+    });
   };
-  return (roster) =>
-    roster.some((student) => lines.linesOf(student).length > 0) ? roster.map(regrouped) : roster;
 }
 
 /** Keeps some lines of another round's roster in this round, too. */
@@ -98,16 +98,22 @@ export async function rememberStudents(
   );
 }
 
-/** Deletes these lines from a round. A roster that still has them does not bring them back. */
+/**
+ * Deletes these lines from a round. A roster that still has them does not bring them back.
+ *
+ * @param passedOn the ids that other students have now
+ */
 export async function forgetSeen(
   sql: Sql,
   round: KeptRound,
   lines: readonly Student[],
+  passedOn: readonly string[] = [],
 ): Promise<void> {
   const gone = new Set(lines.map(textOf));
+  const ids = lines.map(({ id }) => id).filter((id) => !passedOn.includes(id));
   await change(sql, round, ({ seen, barred }) => ({
     seen: seen.filter((student) => !gone.has(textOf(student))),
-    barred: [...new Set([...barred, ...lines.map(({ id }) => hashOf(id, round))])],
+    barred: [...new Set([...barred, ...ids.map((id) => hashOf(id, round))])],
   }));
 }
 

@@ -1,6 +1,6 @@
 import type { HandIn } from '../class/records.ts';
+import { studentsOfLineSearch } from './id-change.ts';
 import { matchDoubts } from './match-doubts.ts';
-import { PersonIndex } from './same-person.ts';
 import { alone, keyOf, StudentIndex } from './student-index.ts';
 import type { Student } from './roster.ts';
 
@@ -111,13 +111,14 @@ export function byEarlierLines(
   parties: readonly (readonly Student[])[],
   seen: readonly Student[],
 ): (sought: HandIn | string) => readonly (readonly Student[])[] {
+  if (seen.length === 0) return () => [];
   const partyOf = new Map(parties.flatMap((members) => members.map((one) => [one, members])));
-  const listed = new PersonIndex(parties.flat());
+  const studentsOf = studentsOfLineSearch(parties.flat(), seen);
   const index = new StudentIndex(seen.map((line) => [alone(line)]));
   return (sought) => {
     const lines =
       typeof sought === 'string' ? index.find(sought, undefined) : index.ownersOf(sought);
-    const students = lines.flat().map((line) => listed.linesOf(line));
+    const students = lines.flat().map(studentsOf);
     if (students.some(({ length }) => length === 0)) return [];
     return [...new Set(students.flat().map((student) => partyOf.get(student) ?? []))];
   };

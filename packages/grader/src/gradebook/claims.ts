@@ -2,8 +2,9 @@
 
 import type { HandIn } from '../class/records.ts';
 import { formerNamesakes } from './former-lines.ts';
+import { linesOfStudentSearch } from './id-change.ts';
 import type { Student } from './roster.ts';
-import { isSamePerson, nameOf, PersonIndex } from './same-person.ts';
+import { isSamePerson, nameOf } from './same-person.ts';
 import { alone, keyOf, StudentIndex } from './student-index.ts';
 
 /** The other students to whom the hand-ins of one student may belong. */
@@ -32,10 +33,9 @@ export function claimsTo(
   // A student who seems to have left may be on the roster with a new id and email.
   const hasLeft = others.length === roster.length;
   const successors = others.filter((one) => hasLeft && nameOf(one) === nameOf(student));
-  const lines = new PersonIndex([...seen, ...roster]);
-  const groups = new Set(
-    [student, ...lines.linesOf(student)].flatMap(({ group }) => (group ? keyOf(group) : [])),
-  );
+  const earlierLinesOf = linesOfStudentSearch([...others, student], seen);
+  const linesOf = (one: Student): readonly Student[] => [...earlierLinesOf(one), one];
+  const groups = new Set(linesOf(student).flatMap(({ group }) => (group ? keyOf(group) : [])));
   return {
     namesakesOf: (handIn) => {
       const owners = index.ownersOf(handIn);
@@ -43,7 +43,7 @@ export function claimsTo(
       return owners.length > 1 ? owners.filter((one) => one !== self).flat() : successors;
     },
     partners: others.flatMap((one) => {
-      const shared = lines.linesOf(one).find(({ group = '' }) => groups.has(keyOf(group)));
+      const shared = linesOf(one).find(({ group = '' }) => groups.has(keyOf(group)));
       return shared === undefined ? [] : { ...one, group: shared.group };
     }),
   };

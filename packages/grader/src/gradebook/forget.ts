@@ -6,6 +6,7 @@ import { type Mention, mentionsOf } from './mentions.ts';
 import { platformStudentOf } from './redaction.ts';
 import { withCurrentIds } from './renamed.ts';
 import type { Student } from './roster.ts';
+import { keyOf } from './student-index.ts';
 
 /** The records to delete for a student, and the shared ones that stay. */
 export interface ForgetPlan {
@@ -25,6 +26,8 @@ export interface ForgetPlan {
   readonly unusedKeep?: readonly string[];
   /** The student's lines on today's roster and on earlier ones. */
   readonly lines?: readonly Student[];
+  /** The ids of those lines that other students have now. */
+  readonly passedOn?: readonly string[];
   readonly kept: readonly { readonly handIn: HandIn; readonly why: string }[];
   /** A partner in the student's group. Shared hand-ins under these names go to that partner, or else they would leave with the student. */
   readonly heir?: { readonly id: string; readonly names: readonly string[] };
@@ -68,14 +71,16 @@ export function forgetPlan(
       name !== '' &&
       studentsNamed(name, kept.handIns, kept.roster).some(isNamed));
   const current = withCurrentIds(kept.decisions, kept.handIns, kept.roster, kept.seen);
-  // A stranded decision has the id of one student and the name of another.
+  // A stranded decision has the id of one student and the name of another. Without that name, it is of a student who has left.
   const stranded = current.stranded
-    .filter(({ holder, namesakes }) => [holder, ...namesakes].some(isNamed))
+    .filter(({ holder, namesakes }) => namesakes.length > 0 && [holder, ...namesakes].some(isNamed))
     .map(({ decision }) => decision);
   const about = [...current.decisions.filter(isAbout).map(({ id }) => id), ...stranded];
   const { roster = [], seen = [] } = kept;
   const self = known ?? { id: student, name: student };
   const lines = [...linesOf(self, seen, roster), self];
+  const taken = new Set(roster.flatMap((one) => (one === self ? [] : keyOf(one.id))));
+  const passedOn = lines.map(({ id }) => id).filter((id) => taken.has(keyOf(id)));
   const classmates = [...seen, ...parties.flatMap(({ members }) => members)];
   const givenAway = kept.handIns.filter(
     (handIn) =>
@@ -97,8 +102,9 @@ export function forgetPlan(
   );
   return {
     student: known?.id ?? student,
-    names: [...new Set([self, ...lines].flatMap(namesOf))],
+    names: [...new Set([self, ...lines].flatMap(namesOf))].filter((one) => !passedOn.includes(one)),
     lines,
+    ...(passedOn.length > 0 && { passedOn }),
     handIns,
     submissions: [...hashes].filter((hash) => hash !== '' && !others.has(hash)),
     decisions: about,

@@ -4,6 +4,7 @@ import type { HandIn } from '../class/records.ts';
 import { attribute, NOBODY, studentsNamed } from './attribution.ts';
 import { claimsTo } from './claims.ts';
 import { formerStudents } from './former-lines.ts';
+import { studentsOfLineSearch } from './id-change.ts';
 import type { Student } from './roster.ts';
 import { isSamePerson, nameOf } from './same-person.ts';
 import { alone, keyOf } from './student-index.ts';
@@ -73,11 +74,12 @@ export function linesOf(
   seen: readonly Student[],
   roster: readonly Student[],
 ): readonly Student[] {
-  return seen.filter(
-    (line) =>
-      isSamePerson(line, student) ||
-      (nameOf(line) === nameOf(student) && !roster.some((one) => isSamePerson(one, line))),
-  );
+  const students = roster.includes(student) ? roster : [...roster, student];
+  const studentsOf = studentsOfLineSearch(students, seen);
+  return seen.filter((line) => {
+    const found = studentsOf(line);
+    return found.includes(student) || (found.length === 0 && nameOf(line) === nameOf(student));
+  });
 }
 
 /** The student whom the name of a hand-in means, whatever a person has decided about it. */

@@ -1,7 +1,14 @@
 // A roster may give an id to another student: its rows get new numbers, two emails were swapped, or a login is used again.
 
 import type { Student } from './roster.ts';
-import { hasOtherNumbers, keepsIdentifier, nameOf, PersonIndex } from './same-person.ts';
+import {
+  groupedByName,
+  hasOtherEmail,
+  hasOtherNumbers,
+  keepsIdentifier,
+  nameOf,
+  PersonIndex,
+} from './same-person.ts';
 import { keyOf } from './student-index.ts';
 
 /** The id of an earlier line belongs to another student now. */
@@ -26,8 +33,8 @@ export function idChangeSearch(
 ): (line: Student, holder: Student) => IdChange | undefined {
   const listed = new PersonIndex(roster);
   const [byName, seenByName] = [groupedByName(roster), groupedByName(seen)];
-  const hasNameOfAnotherId = (holder: Student): boolean =>
-    (seenByName.get(nameOf(holder)) ?? []).some(({ id }) => keyOf(id) !== keyOf(holder.id));
+  const namesakesWithOtherId = (holder: Student): readonly Student[] =>
+    (seenByName.get(nameOf(holder)) ?? []).filter(({ id }) => keyOf(id) !== keyOf(holder.id));
   return (line, holder) => {
     const isOther = (one: Student): boolean => one !== holder;
     const namesakes = (byName.get(nameOf(line)) ?? []).filter(isOther);
@@ -35,20 +42,58 @@ export function idChangeSearch(
     const related = isKept ? [] : listed.linesOf(line).filter(isOther);
     const [successor, rival] = related.filter((one) => namesakes.includes(one));
     if (successor !== undefined && rival === undefined) return { holder, namesakes, successor };
-    if (nameOf(line) === nameOf(holder)) return undefined;
-    const hasMovedName = namesakes.length > 0 && (!isKept || hasNameOfAnotherId(holder));
-    return hasOtherNumbers(line, holder) || related.length > 0 || hasMovedName
+    const earlier = namesakesWithOtherId(holder);
+    if (nameOf(line) === nameOf(holder)) {
+      // A namesake with an email of their own has moved to this row.
+      const hasMoved = earlier.some((one) => keepsIdentifier(one, holder));
+      return hasMoved && !isKept && hasOtherEmail(line, holder) ? { holder, namesakes } : undefined;
+    }
+    // The line's name is on another row now, or the holder's name was on another row before.
+    const hasMovedName = isKept
+      ? namesakes.length > 0 && earlier.some((one) => !keepsIdentifier(one, holder))
+      : namesakes.length > 0 || earlier.length > 0;
+    // A student who changes their name and email keeps a part of the name.
+    const isStranger = !isKept && hasOtherEmail(line, holder) && !sharesWord(line, holder);
+    return hasOtherNumbers(line, holder) || related.length > 0 || hasMovedName || isStranger
       ? { holder, namesakes }
       : undefined;
   };
 }
 
-function groupedByName(lines: readonly Student[]): ReadonlyMap<string, readonly Student[]> {
-  const groups = new Map<string, Student[]>();
-  for (const line of lines) {
-    const group = groups.get(nameOf(line));
-    if (group === undefined) groups.set(nameOf(line), [line]);
-    else group.push(line);
-  }
-  return groups;
+/**
+ * Returns a function that finds the students of a roster whom an earlier line is about. The new holder of its id is none of them.
+ *
+ * @param seen the lines of earlier rosters
+ */
+export function studentsOfLineSearch(
+  roster: readonly Student[],
+  seen: readonly Student[],
+): (line: Student) => readonly Student[] {
+  const [listed, changeOf] = [new PersonIndex(roster), idChangeSearch(roster, seen)];
+  return (line) =>
+    listed
+      .linesOf(line)
+      .filter((one) => keyOf(one.id) !== keyOf(line.id) || changeOf(line, one) === undefined);
+}
+
+/**
+ * Returns a function that finds the earlier lines about a student of the roster, the newest last.
+ *
+ * @param seen the lines of earlier rosters, the newest last
+ */
+export function linesOfStudentSearch(
+  roster: readonly Student[],
+  seen: readonly Student[],
+): (student: Student) => readonly Student[] {
+  const studentsOf = studentsOfLineSearch(roster, seen);
+  const lines = new Map<Student, Student[]>(roster.map((student) => [student, []]));
+  for (const line of seen) for (const student of studentsOf(line)) lines.get(student)?.push(line);
+  return (student) => lines.get(student) ?? [];
+}
+
+function sharesWord(one: Student, other: Student): boolean {
+  const words = nameOf(one).split(',');
+  return nameOf(other)
+    .split(',')
+    .some((word) => words.includes(word));
 }

@@ -9,7 +9,7 @@ const NUMBERS = ['sisId', 'canvasId', 'moodleId'] as const;
 /** A roster may have one of these in the cell of each student who lacks a number or an email. */
 const PLACEHOLDER = /^(#?n\/?a|none|null|unknown|tbd|0*|\?+)$/i;
 
-const isGiven = (cell: string | undefined): cell is string => !PLACEHOLDER.test(cell ?? '');
+export const isGiven = (cell: string | undefined): cell is string => !PLACEHOLDER.test(cell ?? '');
 
 /** Numbers of different columns may be equal by chance, so they count only with the same name. */
 export function isSamePerson(one: Student, other: Student): boolean {
@@ -26,6 +26,11 @@ export function isSamePerson(one: Student, other: Student): boolean {
 export function hasOtherNumbers(one: Student, other: Student): boolean {
   const common = commonNumbers(one, other);
   return common.length > 0 && common.every((key) => one[key] !== other[key]);
+}
+
+/** Whether both lines have an email, and the two differ. */
+export function hasOtherEmail(one: Student, other: Student): boolean {
+  return isGiven(one.email) && isGiven(other.email) && keyOf(one.email) !== keyOf(other.email);
 }
 
 /** Whether a student has an email or a number of a line, other than its id. */
@@ -55,6 +60,17 @@ export function nameOf({ name }: Student): string {
     .split(/[\s,]+/)
     .toSorted()
     .join();
+}
+
+/** The lines by the words of their names. */
+export function groupedByName(lines: readonly Student[]): ReadonlyMap<string, readonly Student[]> {
+  const groups = new Map<string, Student[]>();
+  for (const line of lines) {
+    const group = groups.get(nameOf(line));
+    if (group === undefined) groups.set(nameOf(line), [line]);
+    else group.push(line);
+  }
+  return groups;
 }
 
 /** Finds the lines about a person without a look at all others. */

@@ -1,5 +1,6 @@
 // Finds what a class has of one student, who may have left the roster.
 
+import { isDeepStrictEqual } from 'node:util';
 import type {
   Claims,
   ClassStore,
@@ -51,8 +52,9 @@ export async function planFor(
   const own = await seenStudents(store, round);
   const kept = { handIns, decisions, seen, seenInRound: own, ...(roster && { roster }) };
   const plan = forgetPlan(id, kept, keep);
-  const ids = new Set(plan.lines?.map((line) => line.id));
-  const isRemembered = own.some((line) => ids.has(line.id));
+  const isRemembered = own.some((line) =>
+    plan.lines?.some((theirs) => isDeepStrictEqual(line, theirs)),
+  );
   // A misspelt name must not delete words from comments.
   const isMentioned = isKnown && plan.mentions?.some(({ texts }) => texts.length > 0) === true;
   const hasRecords = plan.handIns.length + plan.decisions.length > 0;

@@ -1,7 +1,14 @@
 import { existsSync, rmSync } from 'node:fs';
 import { userInfo } from 'node:os';
 import { resolve } from 'node:path';
-import type { ClassStore, ForgetPlan, Forgotten, KeptRound, Mention } from '@netsplit/grader';
+import type {
+  ClassStore,
+  ForgetPlan,
+  Forgotten,
+  KeptRound,
+  Mention,
+  Student,
+} from '@netsplit/grader';
 import type { Command } from 'commander';
 import { type Context, examples, type Finish } from '../../command.ts';
 import { ExitCode } from '../../exit-code.ts';
@@ -112,8 +119,9 @@ async function passOnMentioned(
   const { rememberStudents, seenStudents, studentsMentioned } = await import('@netsplit/grader');
   const seen = await seenStudents(store, deleted);
   for (const other of (await store.rounds()).filter(({ id }) => id !== deleted.id)) {
-    const known = new Set((await seenStudents(store, other)).map(({ id }) => id));
-    const unknown = seen.filter(({ id }) => !known.has(id));
+    // Two students may have had one id.
+    const known = new Set((await seenStudents(store, other)).map(idAndName));
+    const unknown = seen.filter((line) => !known.has(idAndName(line)));
     const lines = studentsMentioned(unknown, await store.decisions(other));
     if (lines.length === 0) continue;
     await rememberStudents(store, other, lines);
@@ -123,6 +131,8 @@ async function passOnMentioned(
     );
   }
 }
+
+const idAndName = ({ id, name }: Student): string => JSON.stringify([id, name]);
 
 async function forgetOne(
   student: string,
