@@ -48,3 +48,21 @@ export async function classOf(out: string, ...lines: string[]) {
         .filter((file) => readFileSync(file).includes(words)),
   };
 }
+
+/** The same with other columns in the roster. `points` has the score of each email or name. */
+export async function classWith(out: string, head: string) {
+  const made = await classOf(out, BOB);
+  return {
+    ...made,
+    roster: (...lines: string[]) => made.write('roster.csv', [head, ...lines, ''].join('\n')),
+    points: () =>
+      Object.fromEntries(
+        made
+          .read('reports/grades.jsonl')
+          .trim()
+          .split('\n')
+          .map((line) => JSON.parse(line))
+          .map(({ student, points }) => [student.email ?? student.name, points]),
+      ),
+  };
+}

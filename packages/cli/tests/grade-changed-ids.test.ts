@@ -2,25 +2,8 @@
 
 import { openClass } from '@netsplit/grader';
 import { expect, test } from 'vitest';
-import { BOB, classOf } from './changing-roster.ts';
+import { classWith } from './changing-roster.ts';
 import { writeGradedRound } from './graded-class.ts';
-
-async function classWith(out: string, head: string) {
-  const made = await classOf(out, BOB);
-  return {
-    ...made,
-    roster: (...lines: string[]) => made.write('roster.csv', [head, ...lines, ''].join('\n')),
-    points: () =>
-      Object.fromEntries(
-        made
-          .read('reports/grades.jsonl')
-          .trim()
-          .split('\n')
-          .map((line) => JSON.parse(line))
-          .map(({ student, points }) => [student.email ?? student.name, points]),
-      ),
-  };
-}
 
 const NUMBERED = 'student,name,email,github';
 const [ALICE_AT, BOB_AT] = ['Alice Liddell,a@u.example,alice', 'Bob Marsh,b@u.example,bob'];
@@ -125,22 +108,12 @@ test('a decision of an earlier version stays with its id, with a warning', async
   expect(await grade('forget', 'Bob Marsh')).toContain('Decision 1 goes');
 });
 
-test('a report warns of a file that has a swapped id, until whose.csv decides it', async () => {
-  const { roster, write, grade } = await classWith('files', 'student,name,email');
-  roster('alice,Bob Marsh,b@u.example', 'bob,Alice Liddell,a@u.example');
-  await grade('report');
-  roster('bob,Bob Marsh,b@u.example', 'alice,Alice Liddell,a@u.example');
-  expect(await grade('report')).toContain('Bob Marsh, who gets the hand-in bob.');
-  write('whose.csv', 'name,student\nalice,alice\nbob,bob\n');
-  expect(await grade('report')).not.toContain('was that of');
-});
-
 test('a report warns of a line of whose.csv whose id another student has now', async () => {
   const { roster, write, grade } = await classWith('answers', 'student,name,email');
-  roster('1,Ada King,k@u.example', '2,Di Prince,d@u.example');
-  write('whose.csv', 'name,student\nalice,1\nbob,nobody\n');
+  roster('x,Ada King,k@u.example', 'y,Di Prince,d@u.example');
+  write('whose.csv', 'name,student\nalice,x\nbob,nobody\n');
   await grade('report');
-  roster('2,Ada King,k@u.example', '1,Di Prince,d@u.example');
+  roster('y,Ada King,k@u.example', 'x,Di Prince,d@u.example');
   expect(await grade('report')).toContain('Di Prince, who gets the hand-in alice by whose.csv.');
 });
 

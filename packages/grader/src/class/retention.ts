@@ -27,7 +27,8 @@ export async function forgetStudent(
     Partial<Pick<ForgetPlan, 'names' | 'heir' | 'mentions' | 'lines' | 'passedOn'>>,
   by: string,
 ): Promise<Forgotten> {
-  for (const name of plan.heir?.names ?? []) await store.assign(round, name, plan.heir?.id);
+  for (const name of plan.heir?.names ?? [])
+    await store.assign(round, name, plan.heir?.answer ?? plan.heir?.id);
   // Names of ignored files may contain the student's name.
   const ignored = (await store.leftOut(round))
     .filter(({ path, why }) => plan.names?.some((name) => hasName(`${path} ${why}`, name)))

@@ -49,6 +49,7 @@ export function attribute(
     ),
   );
   const earlierOwnersOf = byEarlierLines(parties, seen);
+  const ownerByWorksheet = byEarlierWorksheets(students, seen);
   const doubtAbout = matchDoubts(handIns, students, seen);
   const byMembers = new Map<readonly Student[], HandIn[]>();
   const unclaimed: Unclaimed[] = [];
@@ -63,7 +64,9 @@ export function attribute(
       continue;
     }
     const today = belongsTo === undefined ? ownersOf(handIn) : index.find(belongsTo, undefined);
-    const owners = today.length > 0 ? today : earlierOwnersOf(belongsTo ?? handIn);
+    const numbered = belongsTo === undefined ? ownerByWorksheet(handIn, today) : undefined;
+    const found = today.length > 0 ? today : earlierOwnersOf(belongsTo ?? handIn);
+    const owners = numbered === undefined ? found : [numbered];
     const [members, other] = owners;
     if (members === undefined || other !== undefined) {
       const why =
@@ -73,8 +76,8 @@ export function attribute(
       unclaimed.push({ handIn, why, isDecided: false });
       continue;
     }
-    const why =
-      belongsTo === undefined && roster !== undefined ? doubtAbout(handIn, members) : undefined;
+    const isSettled = belongsTo !== undefined || numbered !== undefined || roster === undefined;
+    const why = isSettled ? undefined : doubtAbout(handIn, members);
     const theirs = byMembers.get(members);
     if (why !== undefined) unclaimed.push({ handIn, why, isDecided: false });
     else if (theirs === undefined) byMembers.set(members, [handIn]);
@@ -121,6 +124,23 @@ export function byEarlierLines(
     const students = lines.flat().map(studentsOf);
     if (students.some(({ length }) => length === 0)) return [];
     return [...new Set(students.flat().map((student) => partyOf.get(student) ?? []))];
+  };
+}
+
+/** Moodle numbers its participants anew in each assignment. The worksheet of a hand-in's own time tells namesakes apart. */
+function byEarlierWorksheets(
+  roster: readonly Student[],
+  seen: readonly Student[],
+): (handIn: HandIn, namesakes: readonly (readonly Student[])[]) => readonly Student[] | undefined {
+  const numbered = seen.filter(({ moodleParticipant }) => moodleParticipant !== undefined);
+  if (numbered.length === 0) return () => undefined;
+  const studentsOf = studentsOfLineSearch(roster, seen);
+  return ({ who }, namesakes) => {
+    if (namesakes.length < 2) return undefined;
+    const lines = numbered.filter((line) => line.moodleParticipant === who?.moodleParticipant);
+    const [student, other] = new Set(lines.flatMap(studentsOf));
+    if (student === undefined || other !== undefined) return undefined;
+    return namesakes.find((members) => members.includes(student));
   };
 }
 

@@ -2,11 +2,12 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Decision, HandIn } from '../class/records.ts';
 import { attribute, studentsNamed } from './attribution.ts';
 import { linesOf, ownerOf } from './former-students.ts';
+import { lastingNameOf } from './lasting-name.ts';
 import { type Mention, mentionsOf } from './mentions.ts';
 import { platformStudentOf } from './redaction.ts';
 import { withCurrentIds } from './renamed.ts';
 import type { Student } from './roster.ts';
-import { keyOf } from './student-index.ts';
+import { keyOf, StudentIndex } from './student-index.ts';
 
 /** The records to delete for a student, and the shared ones that stay. */
 export interface ForgetPlan {
@@ -30,7 +31,12 @@ export interface ForgetPlan {
   readonly passedOn?: readonly string[];
   readonly kept: readonly { readonly handIn: HandIn; readonly why: string }[];
   /** A partner in the student's group. Shared hand-ins under these names go to that partner, or else they would leave with the student. */
-  readonly heir?: { readonly id: string; readonly names: readonly string[] };
+  readonly heir?: {
+    readonly id: string;
+    readonly names: readonly string[];
+    /** The partner's name for `whose.csv`. Default: the id. */
+    readonly answer?: string;
+  };
 }
 
 /**
@@ -111,7 +117,7 @@ export function forgetPlan(
     ...(stranded.length > 0 && { stranded }),
     mentions: mentionsKeeping(keep),
     ...(unusedKeep.length > 0 && { unusedKeep }),
-    ...(heir && { heir: { id: heir.id, names: orphanNames(theirs, kept.roster, known) } }),
+    ...(heir && { heir: heirOf(heir, orphanNames(theirs, kept.roster, known), roster) }),
     kept: [
       ...(isShared
         ? theirs.map((handIn) => ({
@@ -131,6 +137,15 @@ export function forgetPlan(
         })),
     ],
   };
+}
+
+function heirOf(
+  partner: Student,
+  names: readonly string[],
+  roster: readonly Student[],
+): ForgetPlan['heir'] {
+  const answer = lastingNameOf(partner, new StudentIndex(roster.map((one) => [one])));
+  return { id: partner.id, names, ...(answer !== partner.id && { answer }) };
 }
 
 /** The names of the hand-ins that have no owner on a roster without this student. */

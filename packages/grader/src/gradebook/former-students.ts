@@ -1,7 +1,7 @@
 // Finds a student who has left the roster, among the lines that the class remembers.
 
 import type { HandIn } from '../class/records.ts';
-import { attribute, NOBODY, studentsNamed } from './attribution.ts';
+import { attribute, byEarlierLines, NOBODY, studentsNamed } from './attribution.ts';
 import { claimsTo } from './claims.ts';
 import { formerStudents } from './former-lines.ts';
 import { studentsOfLineSearch } from './id-change.ts';
@@ -33,14 +33,23 @@ export function classWithStudent(
   const listed = roster ?? [];
   if (studentsNamed(name, handIns, listed).length > 0)
     return { name, handIns, roster, wasListed: true };
+  const [[renamed] = [], other] = byEarlierLines(
+    listed.map((one) => [one]),
+    seen,
+  )(name);
+  if (renamed !== undefined && other === undefined)
+    return { name: renamed.id, handIns, roster, wasListed: true };
   const former = formerStudents(seen, listed);
   const left = formerNamed(name, handIns, listed, former);
   if (left === undefined) return { name, ...withStranger(name, handIns, roster), wasListed: false };
   // The file of a student who has left waits, so a person often gives it to nobody.
   const { namesakesOf } = claimsTo(left, listed, []);
+  const { holdersOf } = claimsTo(left, listed, seen);
   const own = seen.filter((line) => isSamePerson(line, left));
   const fits = (one: HandIn): boolean =>
-    namesakesOf(one).length > 0 || ownerOf(one, [...listed, left], own) === left;
+    namesakesOf(one).length > 0 ||
+    holdersOf(one).length > 0 ||
+    ownerOf(one, [...listed, left], own) === left;
   const givenUp = new Set(handIns.filter((one) => isNobodys(one) && fits(one)));
   const group = givenUp.size > 0 ? undefined : left.group;
   const partners = former.filter(

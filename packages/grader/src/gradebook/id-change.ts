@@ -2,14 +2,14 @@
 
 import type { Student } from './roster.ts';
 import {
-  groupedByName,
+  groupedBy,
   hasOtherEmail,
   hasOtherNumbers,
   keepsIdentifier,
   nameOf,
   PersonIndex,
 } from './same-person.ts';
-import { keyOf } from './student-index.ts';
+import { inOrder, keyOf } from './student-index.ts';
 
 /** The id of an earlier line belongs to another student now. */
 export interface IdChange {
@@ -32,7 +32,7 @@ export function idChangeSearch(
   seen: readonly Student[],
 ): (line: Student, holder: Student) => IdChange | undefined {
   const listed = new PersonIndex(roster);
-  const [byName, seenByName] = [groupedByName(roster), groupedByName(seen)];
+  const [byName, seenByName] = [groupedBy(roster, nameOf), groupedBy(seen, nameOf)];
   const namesakesWithOtherId = (holder: Student): readonly Student[] =>
     (seenByName.get(nameOf(holder)) ?? []).filter(({ id }) => keyOf(id) !== keyOf(holder.id));
   return (line, holder) => {
@@ -52,8 +52,9 @@ export function idChangeSearch(
     const hasMovedName = isKept
       ? namesakes.length > 0 && earlier.some((one) => !keepsIdentifier(one, holder))
       : namesakes.length > 0 || earlier.length > 0;
-    // A student who changes their name and email keeps a part of the name.
-    const isStranger = !isKept && hasOtherEmail(line, holder) && !sharesWord(line, holder);
+    // A student who changes their name and email mostly keeps the given name.
+    const isStranger =
+      !isKept && hasOtherEmail(line, holder) && givenNameOf(line) !== givenNameOf(holder);
     return hasOtherNumbers(line, holder) || related.length > 0 || hasMovedName || isStranger
       ? { holder, namesakes }
       : undefined;
@@ -91,9 +92,41 @@ export function linesOfStudentSearch(
   return (student) => lines.get(student) ?? [];
 }
 
-function sharesWord(one: Student, other: Student): boolean {
-  const words = nameOf(one).split(',');
-  return nameOf(other)
-    .split(',')
-    .some((word) => words.includes(word));
+/**
+ * Returns a function that finds another student who had the id of a student of the roster.
+ *
+ * @param seen the lines of earlier rosters
+ */
+export function earlierHolderSearch(
+  roster: readonly Student[],
+  seen: readonly Student[],
+): (student: Student) => Student | undefined {
+  if (seen.length === 0) return () => undefined;
+  const [changeOf, lines] = [idChangeSearch(roster, seen), new PersonIndex(seen)];
+  return (student) =>
+    lines
+      .linesOf(student)
+      .find((line) => keyOf(line.id) === keyOf(student.id) && changeOf(line, student));
 }
+
+/**
+ * Returns a function that says why a name does not tell one of these students: it is an id that another student had, too.
+ *
+ * @param seen the lines of earlier rosters
+ */
+export function reusedIdDoubts(
+  roster: readonly Student[],
+  seen: readonly Student[],
+): (name: string, members: readonly Student[]) => string | undefined {
+  const earlierHolderOf = earlierHolderSearch(roster, seen);
+  return (name, members) => {
+    const holder = members.find(({ id }) => keyOf(id) === keyOf(name));
+    const earlier = holder && earlierHolderOf(holder);
+    return earlier && `${earlier.name} and ${holder.name} ${BOTH_HAD_ID}`;
+  };
+}
+
+/** The end of each sentence of {@link reusedIdDoubts}. */
+export const BOTH_HAD_ID = 'have both had this id';
+
+const givenNameOf = ({ name }: Student): string | undefined => keyOf(inOrder(name)).split(' ')[0];

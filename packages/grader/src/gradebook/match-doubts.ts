@@ -2,6 +2,7 @@
 
 import type { HandIn } from '../class/records.ts';
 import { formerNamesakes } from './former-lines.ts';
+import { reusedIdDoubts } from './id-change.ts';
 import type { Student } from './roster.ts';
 import { alone, keyOf, StudentIndex, withoutZeros } from './student-index.ts';
 
@@ -23,7 +24,11 @@ export function matchDoubts(
   const hasBrightspaceNamesake = namesakesBy('brightspaceId', handIns);
   const hasFormerNamesake = formerNamesakeOf(roster, seen);
   const names = new Set(handIns.map(({ student }) => student));
-  return (handIn, [student]) => {
+  const doubtAboutId = reusedIdDoubts(roster, seen);
+  return (handIn, members) => {
+    const [student] = members;
+    const reused = doubtAboutId(handIn.student, members);
+    if (reused !== undefined) return reused;
     // No roster has the numbers of Brightspace.
     if (hasBrightspaceNamesake(handIn)) return NAMESAKES;
     if (hasFormerNamesake(handIn)) return 'another student of this name has left the roster';

@@ -1,11 +1,10 @@
-// Some files, and the decisions of earlier versions, name a student only by the id. If a roster gives that id to another
+// Some lines of whose.csv, and the decisions of earlier versions, name a student only by the id. If a roster gives that id to another
 // student, they may reach the wrong one.
 
 import type { Decision } from '../class/records.ts';
 import type { Gradebook } from './gradebook.ts';
-import { idChangeSearch } from './id-change.ts';
+import { earlierHolderSearch } from './id-change.ts';
 import type { Student } from './roster.ts';
-import { PersonIndex } from './same-person.ts';
 import { keyOf } from './student-index.ts';
 
 /**
@@ -17,11 +16,9 @@ export function reusedIdSentence(
   roster: readonly Student[],
   seen: readonly Student[],
 ): (student: Student) => string | undefined {
-  const [changeOf, lines] = [idChangeSearch(roster, seen), new PersonIndex(seen)];
+  const earlierHolderOf = earlierHolderSearch(roster, seen);
   return (student) => {
-    const other = lines
-      .linesOf(student)
-      .find((line) => keyOf(line.id) === keyOf(student.id) && changeOf(line, student));
+    const other = earlierHolderOf(student);
     if (other === undefined) return undefined;
     const earlier = other.name === student.name ? `another ${other.name}` : other.name;
     return `The id ${student.id} was that of ${earlier}, and is now that of ${student.name}`;
@@ -57,13 +54,10 @@ export function reusedIdWarnings(
             `decision ${decision}. Withdraw it, and make it again for the right student.`,
         ),
       ...handIns
-        .filter((one) => hasId(one.student) && one.belongsTo === undefined)
-        .map((one) => `the hand-in ${one.student}. Name its student in whose.csv.`),
-      ...handIns
         .filter((one) => hasId(one.belongsTo) && !hasId(one.student))
         .map(
           (one) =>
-            `the hand-in ${one.student} by whose.csv. Check that line: it does not say which of the two it means, so this warning stays.`,
+            `the hand-in ${one.student} by whose.csv. That line does not say which of the two it means: write the student's email there.`,
         ),
     ];
     return [...new Set(gets)].map((text) => `${sentence}, who gets ${text}`);

@@ -218,7 +218,9 @@ function platformTitles(
   rows: readonly (readonly string[])[],
 ): ReadonlyMap<string, Column> | undefined {
   // In Canvas' gradebook "Student" is the name, and "ID" the Canvas number.
-  if (heads.includes('id') && heads.includes('sis login id') && !heads.includes('name')) {
+  const hasLogins = heads.includes('id') && heads.includes('sis login id');
+  const isWithoutLogins = heads[0] === 'student' && heads[1] === 'id' && heads.includes('section');
+  if ((hasLogins || isWithoutLogins) && !heads.includes('name')) {
     return new Map([
       ['student', 'name'],
       ['id', 'canvasId'],

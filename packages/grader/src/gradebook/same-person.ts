@@ -62,12 +62,16 @@ export function nameOf({ name }: Student): string {
     .join();
 }
 
-/** The lines by the words of their names. */
-export function groupedByName(lines: readonly Student[]): ReadonlyMap<string, readonly Student[]> {
+/** Stands in for `Map.groupBy`, which Node 20 lacks. */
+export function groupedBy(
+  lines: readonly Student[],
+  keyOfLine: (line: Student) => string,
+): ReadonlyMap<string, readonly Student[]> {
   const groups = new Map<string, Student[]>();
   for (const line of lines) {
-    const group = groups.get(nameOf(line));
-    if (group === undefined) groups.set(nameOf(line), [line]);
+    const key = keyOfLine(line);
+    const group = groups.get(key);
+    if (group === undefined) groups.set(key, [line]);
     else group.push(line);
   }
   return groups;

@@ -175,7 +175,7 @@ export function withoutZeros(identifier: string): string | undefined {
 }
 
 /** `Lovelace, Ada` as `Ada Lovelace`. */
-function inOrder(name: string): string {
+export function inOrder(name: string): string {
   const [last = '', first] = name.split(/, */, 2);
   return first === undefined ? name : `${first} ${last}`;
 }

@@ -2,6 +2,7 @@ import type { HandIn } from '../class/records.ts';
 import { isoOf } from '../intake/written-time.ts';
 import { type HandInFact, withTimeOf } from './hand-in-facts.ts';
 import { byEarlierLines, inOrder, type Party } from './attribution.ts';
+import { reusedIdDoubts } from './id-change.ts';
 import { MINUTE_MS } from './instant.ts';
 import type { Student } from './roster.ts';
 import { keyOf, StudentIndex } from './student-index.ts';
@@ -31,6 +32,7 @@ export function withTimes(
 ): { readonly parties: readonly Party[]; readonly unused: readonly UnusedTime[] } {
   const groups = parties.map(({ members }) => members);
   const [index, earlierOwnersOf] = [new StudentIndex(groups), byEarlierLines(groups, seen)];
+  const doubtAboutId = reusedIdDoubts(groups.flat(), seen);
   const timed = new Map(parties.map((party) => [party.members, party]));
   const byName = handInsByName(parties);
   const unused: UnusedTime[] = [];
@@ -58,6 +60,11 @@ export function withTimes(
           ? 'the roster has no student of this name'
           : 'several students have this name';
       unused.push({ ...about, why });
+      continue;
+    }
+    const reused = doubtAboutId(name, party.members);
+    if (reused !== undefined) {
+      unused.push({ ...about, why: `${reused}; write the student's email` });
       continue;
     }
     const place = attempt === undefined ? latestPlace(name, party) : attempt - 1;

@@ -6,6 +6,8 @@ import type { HandIn } from '../class/records.ts';
 import { csvLine } from '../report/csv.ts';
 import type { Gradebook } from './gradebook.ts';
 import { NOBODY } from './attribution.ts';
+import { BOTH_HAD_ID } from './id-change.ts';
+import { lastingNameOf } from './lasting-name.ts';
 import { keyOf, StudentIndex } from './student-index.ts';
 import type { Student, TableOptions } from './roster.ts';
 import { headOf, readTable } from './table.ts';
@@ -15,8 +17,10 @@ export interface Whose {
   /** Name of the hand-in. */
   readonly name: string;
   readonly file: string;
-  /** The student's id or `nobody`; empty until a person fills it in. */
+  /** The student's id or email, or `nobody`; empty until a person fills it in. */
   readonly student: string;
+  /** The table has the number of the student's row in its place, and has to be written again. */
+  readonly hasRowNumber?: true;
   /** The name of the line's round; absent if it applies to the round that is reported. */
   readonly round?: string;
 }
@@ -81,7 +85,14 @@ export function readWhose(
             : `the roster has no student "${student}"${near === undefined ? '' : ` (did you mean "${near}"?)`}; write "${NOBODY}" for a file that is not to be graded`,
       });
     }
-    const whose = { name: cell(nameAt), file: cell(fileAt), student: meant[0]?.[0]?.id ?? student };
+    const [[named] = []] = meant;
+    const answer = named === undefined ? student : lastingNameOf(named, index, student);
+    const whose: Whose = {
+      name: cell(nameAt),
+      file: cell(fileAt),
+      student: answer,
+      ...(named?.id === student && answer !== student && { hasRowNumber: true }),
+    };
     const key = JSON.stringify([round, keyOf(whose.name)]);
     const first = firstOf.get(key) ?? { line, student: whose.student };
     firstOf.set(key, first);
@@ -118,17 +129,25 @@ export function writeWhose(
     const files = unanswered.get(key)?.files ?? new Set();
     if (!names.has(key)) unanswered.set(key, { handIn, files: files.add(basename(handIn.path)) });
   }
-  const isSame = before.length === filled.length && filled.every((one, at) => one === before[at]);
+  const isSame =
+    before.length === filled.length &&
+    filled.every((one, at) => one === before[at] && one.hasRowNumber === undefined);
   if (unanswered.size === 0 && isSame) return 0;
   const round = book.round === undefined ? '' : roundCell(book.round.name);
   const missing = students
     .filter(({ attempts }) => attempts.length === 0)
     .map(({ student }) => student);
+  // The most similar name would be that of the id's new holder.
+  const reused = new Set(
+    waiting.filter(({ why }) => why.endsWith(BOTH_HAD_ID)).map(({ handIn }) => handIn.student),
+  );
+  const perhaps = ({ student, who }: HandIn): string =>
+    reused.has(student) ? '' : likely(who?.name ?? student, missing);
   const lines = [
     csvLine(HEADS),
     ...filled.map((entry) => csvLine([entry.name, entry.file, entry.student, '', round])),
-    ...[...unanswered.values()].map(({ handIn: { student, who }, files }) =>
-      csvLine([student, [...files].join(' | '), '', likely(who?.name ?? student, missing), round]),
+    ...[...unanswered.values()].map(({ handIn, files }) =>
+      csvLine([handIn.student, [...files].join(' | '), '', perhaps(handIn), round]),
     ),
   ];
   // Spreadsheets read UTF-8 only if the file begins with this mark.

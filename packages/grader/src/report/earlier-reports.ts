@@ -1,5 +1,6 @@
 // Compares a gradebook with the reports that it replaces. A changed table can lower a score long after its upload.
 
+import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as z from 'zod';
@@ -28,6 +29,8 @@ const earlierGrade = z.object({
   lateDays: z.number(),
   attempts: z.array(z.unknown()),
   lines: z.array(z.object({ kind: z.string() })).default([]),
+  /** Only kept scores have it, and none of earlier versions. It finds the student after a change of ids. */
+  mark: z.string().optional(),
 });
 
 type EarlierGrade = z.infer<typeof earlierGrade>;
@@ -45,18 +48,41 @@ export interface ReportChanges {
 }
 
 /**
- * The lines of a gradebook that a later comparison needs. They have the students' ids, and no other name or text.
+ * The lines of a gradebook that a later comparison needs. They have the students' ids and marks, and no other name or text.
  *
  * @param keptScores the file with the round's last result of this function
  */
 export function scoresToKeep(book: Gradebook, keptScores?: string): string {
-  const grades = book.students.map((grade) => earlierGrade.parse(gradeRecord(grade, book)));
-  return linesOf(lastFinal(grades, keptScores));
+  const grades = book.students.map((grade) => ({
+    ...earlierGrade.parse(gradeRecord(grade, book)),
+    mark: markOf(grade.student),
+  }));
+  return linesOf(lastFinal(grades, readKept(keptScores, book)));
+}
+
+const hashOf = (name: string): string => createHash('sha256').update(keyOf(name)).digest('hex');
+const markOf = ({ email, name }: Student): string => hashOf(email ?? name);
+
+/** The kept scores of the students of a gradebook, with their ids of today. */
+function readKept(file: string | undefined, { students }: Gradebook): readonly EarlierGrade[] {
+  const idsOf = new Map<string, readonly string[]>();
+  for (const { student } of students) {
+    const mark = markOf(student);
+    idsOf.set(mark, [...(idsOf.get(mark) ?? []), student.id]);
+  }
+  return (file === undefined ? [] : readGrades(file, earlierGrade)).flatMap((grade) => {
+    if (grade.mark === undefined) return grade;
+    const ids = idsOf.get(grade.mark) ?? [];
+    const id = ids.length === 1 ? ids[0] : ids.find((one) => one === grade.student.id);
+    return id === undefined ? [] : { ...grade, student: { ...grade.student, id } };
+  });
 }
 
 /** A score that is not final is in no import file, so the platform still has the one before it. */
-function lastFinal(grades: readonly EarlierGrade[], keptScores?: string): readonly EarlierGrade[] {
-  const kept = keptScores === undefined ? [] : readGrades(keptScores, earlierGrade);
+function lastFinal(
+  grades: readonly EarlierGrade[],
+  kept: readonly EarlierGrade[],
+): readonly EarlierGrade[] {
   const final = new Map(
     kept.filter(({ waiting }) => waiting === 0).map((grade) => [grade.student.id, grade]),
   );
@@ -66,13 +92,15 @@ function lastFinal(grades: readonly EarlierGrade[], keptScores?: string): readon
 }
 
 /**
- * The kept scores in a file, without the line whose id is one of these names. A damaged file gives an empty text, because any
+ * The kept scores in a file, without the line whose id or mark is of one of these names. A damaged file gives an empty text, because any
  * part of it may name the student. The next reports write the file again.
  */
 export function keptScoresWithout(file: string, names: readonly string[]): string {
-  const gone = new Set(names.map(keyOf));
+  const gone = new Set([...names.map(keyOf), ...names.map(hashOf)]);
   return linesOf(
-    readGrades(file, earlierGrade).filter(({ student }) => !gone.has(keyOf(student.id))),
+    readGrades(file, earlierGrade).filter(
+      ({ student, mark = '' }) => !gone.has(keyOf(student.id)) && !gone.has(mark),
+    ),
   );
 }
 
@@ -93,10 +121,10 @@ export function changesSinceReports(
   const all = readGrades(join(folder, GRADES), earlierGrade);
   const { round, worth } = all[0] ?? {};
   const current = currentIds(folder, book);
+  const kept = readKept(keptScores, book);
   if (round === book.round.name)
-    return { fallen: fallenSince(lastFinal(all, keptScores).flatMap(current), book) };
+    return { fallen: fallenSince(lastFinal(all.flatMap(current), kept), book) };
   const other = round === undefined ? {} : { otherRound: round };
-  const kept = keptScores === undefined ? [] : readGrades(keptScores, earlierGrade);
   if (kept[0]?.round === book.round.name)
     return { ...other, fallen: fallenSince(kept, book), isByKeptScores: true };
   return round !== undefined && worth !== book.students[0]?.worth

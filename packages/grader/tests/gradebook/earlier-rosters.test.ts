@@ -1,6 +1,7 @@
 // A round remembers the lines of its rosters. A hand-in may follow them only to the same person.
 
 import { expect, it } from 'vitest';
+import { claimsTo } from '../../src/gradebook/claims.ts';
 import type { Student } from '../../src/gradebook/roster.ts';
 import { book, handIn } from './a-class.ts';
 
@@ -23,4 +24,24 @@ it('takes an id for a student number only if its roster had no such numbers', ()
   const roster = [{ id: 'ada', name: 'Ada King', sisId: '7' }];
   expect(ownersOf('Kim Lee', roster, [{ id: '7', name: 'Kim Lee' }])).toEqual(['ada']);
   expect(ownersOf('Kim Lee', roster, [{ id: '7', name: 'Kim Lee', sisId: '8' }])).toEqual([]);
+});
+
+it('tells namesakes apart by the numbers of an earlier worksheet of Moodle', () => {
+  const worksheet = (first: number): Student[] =>
+    ['a', 'b'].map((id, at) => ({ id, name: 'Wei Wang', moodleParticipant: String(first + at) }));
+  const handIns = ['72', '73'].map((moodleParticipant) =>
+    handIn(`Wei Wang_${moodleParticipant}`, { who: { name: 'Wei Wang', moodleParticipant } }),
+  );
+  const roster = worksheet(82);
+  const { students } = book({ handIns, roster, seen: [...worksheet(72), ...roster] });
+  expect(students.map(({ attempt }) => attempt?.handIn)).toMatchObject(handIns);
+});
+
+it('takes no namesake with another number on Canvas for a student who has left', () => {
+  const [left, stays] = [
+    { id: 'a', name: 'Wei Wang', canvasId: '103' },
+    { id: 'b', name: 'Wei Wang', canvasId: '104' },
+  ];
+  const file = handIn('wangwei_103', { who: { name: 'wangwei', canvasId: '103' } });
+  expect(claimsTo(left, [stays], [left, stays]).namesakesOf(file)).toEqual([]);
 });

@@ -12,6 +12,12 @@ describe('a roster', () => {
     expect(parse('student', 'student01')).toEqual([{ id: 'student01', name: 'student01' }]);
   });
 
+  it('of Canvas needs no columns of the university', () => {
+    expect(parse('Student,ID,Section', '"King, Ada",101,A')).toMatchObject([
+      { name: 'King, Ada', canvasId: '101' },
+    ]);
+  });
+
   it('of Gradescope names a student without an SID by the email address', () => {
     const students = parse('Name,SID,Email,Role', 'Ann,1,a@x.edu,Student', 'Bob,,b@x.edu,Student');
     expect(students.map(({ id }) => id)).toEqual(['1', 'b@x.edu']);

@@ -12,7 +12,10 @@ import { replacedTimes } from './round-rules.ts';
 export async function writeOwnFiles(
   store: ClassStore,
   round: KeptRound,
-  options: RulesOptions & { readonly forgotten: string },
+  options: RulesOptions & {
+    readonly forgotten: string;
+    readonly forgottenNames: readonly string[];
+  },
   context: Context,
 ): Promise<readonly string[]> {
   if (options.out === undefined) return ['Without --out, no reports are changed.'];
@@ -51,7 +54,7 @@ export async function sayWhatIsLeft(
   const remedy =
     heir === undefined
       ? 'Remove that line.'
-      : `Unless ${heir.id} has a line, write ${heir.id} there, or the group’s hand-in loses its time.`;
+      : `Unless ${heir.id} has a line, write ${heir.answer ?? heir.id} there, or the group’s hand-in loses its time.`;
   for (const { file, name } of times) {
     const named = name === student ? student : `${student} as ${name}`;
     warn(`${desk.shown(file)} still has ${named}. ${remedy}`);

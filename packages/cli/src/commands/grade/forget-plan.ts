@@ -26,10 +26,10 @@ interface Plan extends ForgetPlan {
 
 interface Dispute {
   readonly name: string;
-  /** The ids of the other students. */
+  /** The ids of the other students; with their names if an id is in dispute. */
   readonly ids: readonly string[];
-  /** A file that fits a namesake would count for that namesake after the deletion. That of a former partner would be lost. */
-  readonly kind: 'namesakes' | 'partners';
+  /** A file that fits a namesake, or another holder of an id, would count for that student after the deletion. That of a former partner would be lost. */
+  readonly kind: 'namesakes' | 'holders' | 'partners';
 }
 
 /** @throws {InputError} for the name of a group */
@@ -67,7 +67,7 @@ export async function planFor(
 function disputeOver(
   plan: ForgetPlan,
   stored: readonly HandIn[],
-  { namesakesOf, partners }: Claims,
+  { namesakesOf, holdersOf, partners }: Claims,
 ): Dispute | undefined {
   const decided = new Set(
     stored.flatMap((one) => (one.belongsTo === undefined ? [] : one.student)),
@@ -77,6 +77,13 @@ function disputeOver(
   const alike = stored.find((handIn) => isOpen(handIn) && namesakesOf(handIn).length > 0);
   if (alike !== undefined)
     return { name: alike.student, ids: idsOf(namesakesOf(alike)), kind: 'namesakes' };
+  const byId = stored.find((handIn) => isOpen(handIn) && holdersOf(handIn).length > 0);
+  if (byId !== undefined) {
+    const ids = new Set(
+      holdersOf(byId).map(({ id, name }) => (id === name ? id : `${name} (${id})`)),
+    );
+    return { name: byId.student, ids: [...ids], kind: 'holders' };
+  }
   const deleted = plan.handIns.find(isOpen);
   if (deleted === undefined || partners.length === 0) return undefined;
   return { name: deleted.student, ids: idsOf(partners), kind: 'partners' };

@@ -160,7 +160,11 @@ async function forgetOne(
   const isListed = listed?.some(({ id }) => id === whose) === true;
   if (plan.disputed !== undefined) {
     const { name, ids, kind } = plan.disputed;
-    const why = kind === 'namesakes' ? 'has the same name' : `was in a group with ${whose}`;
+    const why = {
+      namesakes: 'has the same name',
+      holders: 'has had that id, too',
+      partners: `was in a group with ${whose}`,
+    }[kind];
     const doubt = `The hand-in ${name} may also be the work of ${ids.join(' or ')}, who ${why}.`;
     // A roster that has both students says that they are no group any more.
     if (kind === 'partners' && isListed) warn(`${doubt} To keep it, put that group back first.`);
@@ -204,7 +208,8 @@ async function forgetOne(
   await storeNamedStudents(store, round, lines, context);
   await forgetScore(plan, round, options, context);
   const forgotten = await forgetStudent(store, round, plan, options.by);
-  const folders = await writeOwnFiles(store, round, { ...options, forgotten: whose }, context);
+  const gone = { forgotten: whose, forgottenNames: [whose, ...plan.names] };
+  const folders = await writeOwnFiles(store, round, { ...options, ...gone }, context);
   sayDeleted(whose, forgotten, options.by, terminal, mentions);
   sayMentions(mentions, 'now reads', terminal);
   if (plan.isRemembered) terminal.say('The round no longer has their line of the roster.');

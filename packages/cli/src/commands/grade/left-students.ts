@@ -8,6 +8,8 @@ import { WHOSE } from './named-students.ts';
 /** At most this many files are printed. */
 const MOST_TOLD = 8;
 
+const idAndName = ({ id, name }: Student): string => (id === name ? id : `${id} (${name})`);
+
 /** @throws {InputError} for a student who has left. The most similar id would be that of another student. */
 export async function expectNotLeft(
   name: string,
@@ -20,7 +22,7 @@ export async function expectNotLeft(
   const left = formerStudentSearch([], roster, await seenInClass(store, round))(name);
   if (left === undefined) return;
   throw new InputError(
-    `${left.id} (${left.name}) is no longer on the roster.`,
+    `${idAndName(left)} is no longer on the roster.`,
     'If the student is still in the class, put that line back.',
   );
 }
@@ -71,7 +73,7 @@ export async function sayFilesOfLeft(
     const { partners, namesakesOf } = claimsTo(left, roster, seen);
     const [partner] = partners;
     const namesakes = namesakesOf(handIn).map(({ id }) => id);
-    const who = `${left.id} (${left.name}), who has left the roster`;
+    const who = `${idAndName(left)}, who has left the roster`;
     const advice =
       partner === undefined
         ? `Write nobody into ${WHOSE}, or delete it with grade forget.`

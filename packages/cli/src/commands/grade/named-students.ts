@@ -12,12 +12,12 @@ export const WHOSE = 'whose.csv';
 export async function namedStudents(
   store: ClassStore,
   roster: readonly Student[] | undefined,
-  { out, forgotten }: RulesOptions & { readonly forgotten?: string },
+  { out, forgottenNames = [] }: RulesOptions & { readonly forgottenNames?: readonly string[] },
   { desk }: Context,
 ): Promise<readonly Whose[]> {
   if (out === undefined || roster === undefined) return [];
   const { readWhose } = await import('@netsplit/grader');
-  const answered = new Set([forgotten]);
+  const answered = new Set<string | undefined>(forgottenNames);
   for (const round of await store.rounds())
     for (const { belongsTo } of await store.handIns(round)) answered.add(belongsTo);
   return readWhose(join(resolve(desk.cwd, out), WHOSE), roster, { answered });

@@ -32,6 +32,8 @@ interface ReportOptions extends PlaceOptions, RulesOptions {
   readonly similar?: boolean;
   /** The id of a student whose data has just been deleted. `whose.csv` may still name that student. */
   readonly forgotten?: string;
+  /** All names of that student, which `whose.csv` may still have. */
+  readonly forgottenNames?: readonly string[];
 }
 
 /** The file in the results that pseudonyms are made with, unless another is named. */
