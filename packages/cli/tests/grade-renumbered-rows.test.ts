@@ -91,3 +91,64 @@ test('the kept scores of a round follow their students', async () => {
   expect(said).toContain('Bob Marsh: 6 → 1');
   expect(said).not.toContain('Cem Yildiz: 6');
 });
+
+test('a new round of the same files knows that their ids have changed hands', async () => {
+  const { roster, grade, gradeIn, points } = await classWith('graded again', HEAD);
+  roster(`alice,${ALICE}`, `bob,${BOB}`);
+  await grade('report');
+  roster(`alice,${ALICE}`, `bob,${CEM}`);
+  expect(await gradeIn('mended', 'report')).toContain('Bob Marsh and Cem Yildiz have both had');
+  expect(points()['c@u.example']).toBe(0);
+});
+
+test('a time under a reused id does not go to the file of that name', async () => {
+  const { roster, write, grade, points } = await classWith('time and file', HEAD);
+  const late = { kind: 'percent', percentADay: 50 };
+  write('rubric.json', JSON.stringify({ netsplitRubric: 1, dueAt: '2026-10-05T00:00:00Z', late }));
+  roster(`alice,${ALICE}`, `bob,${BOB}`);
+  await grade('report');
+  roster(`alice,${ALICE}`, `bob,${CEM}`, `bob2,${BOB}`);
+  write('whose.csv', 'name,student\nbob,b@u.example\n');
+  write('times.csv', 'student,time\nbob,2026-10-05T12:00:00Z\n');
+  expect(await grade('report')).toContain('The time of bob (line 2) is not used');
+  expect(points()['b@u.example']).toBe(6);
+});
+
+test('a student with a new first name and email keeps all under their student number', async () => {
+  const { roster, grade } = await classWith('preferred name', HEAD);
+  roster('20261002,Robert Marsh,robert@u.example,', `20261003,${ALICE}alice`, `s1003,${BOB}bob`);
+  await grade('comment', '20261002', 'Well done.');
+  roster('20261002,Bobby Marsh,bobby@u.example,', `20261003,${ALICE}alice`, `s1003,${BOB}bob`);
+  expect(await grade('report')).not.toMatch(/no effect|has left/);
+});
+
+test('a report says how to keep the file of a student who only seems to have left', async () => {
+  const { roster, grade } = await classWith('seems left', HEAD);
+  roster(`liddell,${ALICE}alice`);
+  await grade('report');
+  roster('liddell,Ally Liddell,ally@u.example,');
+  expect(await grade('report')).toContain(
+    'If Ally Liddell is the same student, write liddell into whose.csv.',
+  );
+});
+
+test('forget refuses an earlier name that shares no word with the present one', async () => {
+  const { roster, grade } = await classWith('other name', HEAD);
+  roster(`marsh,${BOB}bob`);
+  await grade('report');
+  roster('marsh,Julia Sanchez,b@u.example,bob');
+  expect(await grade('forget', 'Bob Marsh', '--yes')).toContain(
+    'The line of Bob Marsh now has the name Julia Sanchez.',
+  );
+  expect(await grade('forget', 'marsh')).toContain('Would delete 1 hand-in');
+});
+
+test('two names that were swapped and put back leave no trace', async () => {
+  const { roster, grade, points } = await classWith('put back', HEAD);
+  roster('alice,Bob Marsh,a@u.example,', 'bob,Alice Liddell,b@u.example,');
+  await grade('report');
+  roster(`alice,${ALICE}`, `bob,${BOB}`);
+  expect(await grade('report')).not.toMatch(/waits|has left/);
+  expect(points()['b@u.example']).toBe(6);
+  expect(await grade('forget', 'Alice Liddell')).toContain('Would delete 1 hand-in');
+});

@@ -7,7 +7,7 @@ const MOST_TOLD = 3;
 export function earlierNameWarnings({ students }: Gradebook): readonly string[] {
   const ownerOf = new Map(
     students.flatMap(({ student, attempts }) =>
-      attempts.map(({ handIn }) => [handIn, student.id] as const),
+      attempts.map(({ handIn }) => [handIn, student.group ?? student.id] as const),
     ),
   );
   const roster = students.map(({ student }) => student);

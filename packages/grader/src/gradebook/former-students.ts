@@ -6,7 +6,7 @@ import { claimsTo } from './claims.ts';
 import { formerStudents } from './former-lines.ts';
 import { studentsOfLineSearch } from './id-change.ts';
 import type { Student } from './roster.ts';
-import { isSamePerson, nameOf } from './same-person.ts';
+import { isSamePerson, nameOf, sharesName } from './same-person.ts';
 import { alone, keyOf } from './student-index.ts';
 
 /** The hand-ins of a round and a roster, as they must be to find all work of one student. */
@@ -75,6 +75,25 @@ export function formerStudentSearch(
 ): (name: string) => Student | undefined {
   const former = formerStudents(seen, roster);
   return (name) => (former.length === 0 ? undefined : formerNamed(name, handIns, roster, former));
+}
+
+/**
+ * The student of the roster whose line had this name, and now has a wholly other one. The line may have gone to a newcomer.
+ *
+ * @param seen the lines of earlier rosters
+ */
+export function successorOfName(
+  name: string,
+  roster: readonly Student[],
+  seen: readonly Student[],
+): Student | undefined {
+  const sought = { id: name, name };
+  const studentsOf = studentsOfLineSearch(roster, seen);
+  // A roster without names has the id in their place.
+  return seen
+    .filter((line) => line.name !== line.id && nameOf(line) === nameOf(sought))
+    .flatMap(studentsOf)
+    .find((student) => student.name !== student.id && !sharesName(student, sought));
 }
 
 /** The lines of earlier rosters that are about this student. Another export may share only the name with today's line. */

@@ -13,7 +13,7 @@ import { type Override, type Rulings, rulingsOf, withdrawnIn } from './rulings.t
 import { type Line, type Score, scoreOf } from './score.ts';
 import { type Statistics, statisticsOf } from './statistics.ts';
 import type { Attempt, StudentGrade } from './student-grade.ts';
-import { type UnusedTime, withTimes } from './times.ts';
+import { type UnusedTime, withoutReusedIds, withTimes } from './times.ts';
 import { type LabPoints, type PartWorth, worthOf } from './worth.ts';
 
 export interface GradebookInput {
@@ -57,7 +57,8 @@ export interface Gradebook {
  * the same verdicts.
  */
 export function gradebookOf(input: GradebookInput): Gradebook {
-  const { round, rubric, roster, labPoints, seen, decisions = [], facts = [] } = input;
+  const { round, rubric, roster, labPoints, seen, decisions = [] } = input;
+  const { facts, unused: unclear } = withoutReusedIds(input.facts ?? [], roster, seen);
   const worth = worthOf(round, rubric, labPoints);
   const verdicts = bySubmission(input.verdicts);
   const withdrawn = withdrawnIn(decisions);
@@ -84,7 +85,7 @@ export function gradebookOf(input: GradebookInput): Gradebook {
     worth,
     students,
     unclaimed,
-    unusedTimes: unused,
+    unusedTimes: [...unclear, ...unused],
     rulings,
     stranded: current.stranded,
     statistics,

@@ -8,6 +8,7 @@ import {
   keepsIdentifier,
   nameOf,
   PersonIndex,
+  sharesName,
 } from './same-person.ts';
 import { inOrder, keyOf } from './student-index.ts';
 
@@ -52,13 +53,18 @@ export function idChangeSearch(
     const hasMovedName = isKept
       ? namesakes.length > 0 && earlier.some((one) => !keepsIdentifier(one, holder))
       : namesakes.length > 0 || earlier.length > 0;
-    // A student who changes their name and email mostly keeps the given name.
-    const isStranger =
-      !isKept && hasOtherEmail(line, holder) && givenNameOf(line) !== givenNameOf(holder);
+    const isStranger = !isKept && hasOtherEmail(line, holder) && !mayBeRenamed(line, holder);
     return hasOtherNumbers(line, holder) || related.length > 0 || hasMovedName || isStranger
       ? { holder, namesakes }
       : undefined;
   };
+}
+
+/** Whether a student with a new email may have changed their name so. A university does not hand out its numbers again. */
+function mayBeRenamed(line: Student, holder: Student): boolean {
+  const givenNameOf = ({ name }: Student) => keyOf(inOrder(name)).split(' ')[0];
+  const isStudentNumber = /\d{4}/.test(line.id);
+  return isStudentNumber ? sharesName(line, holder) : givenNameOf(line) === givenNameOf(holder);
 }
 
 /**
@@ -70,11 +76,20 @@ export function studentsOfLineSearch(
   roster: readonly Student[],
   seen: readonly Student[],
 ): (line: Student) => readonly Student[] {
-  const [listed, changeOf] = [new PersonIndex(roster), idChangeSearch(roster, seen)];
-  return (line) =>
-    listed
-      .linesOf(line)
-      .filter((one) => keyOf(one.id) !== keyOf(line.id) || changeOf(line, one) === undefined);
+  const [listed, hasTaken] = [new PersonIndex(roster), takenIdTest(roster, seen)];
+  return (line) => listed.linesOf(line).filter((one) => !hasTaken(one, line));
+}
+
+/** If id and email stay together, only the names were mixed up. That is a doubt about decisions, which people make by name. */
+function takenIdTest(
+  roster: readonly Student[],
+  seen: readonly Student[],
+): (student: Student, line: Student) => boolean {
+  const changeOf = idChangeSearch(roster, seen);
+  return (student, line) =>
+    keyOf(student.id) === keyOf(line.id) &&
+    !keepsIdentifier(line, student) &&
+    changeOf(line, student) !== undefined;
 }
 
 /**
@@ -102,25 +117,23 @@ export function earlierHolderSearch(
   seen: readonly Student[],
 ): (student: Student) => Student | undefined {
   if (seen.length === 0) return () => undefined;
-  const [changeOf, lines] = [idChangeSearch(roster, seen), new PersonIndex(seen)];
-  return (student) =>
-    lines
-      .linesOf(student)
-      .find((line) => keyOf(line.id) === keyOf(student.id) && changeOf(line, student));
+  const [hasTaken, lines] = [takenIdTest(roster, seen), new PersonIndex(seen)];
+  return (student) => lines.linesOf(student).find((line) => hasTaken(student, line));
 }
 
 /**
- * Returns a function that says why a name does not tell one of these students: it is an id that another student had, too.
+ * Returns a function that says why a name does not tell its student: it is an id that another student had, too.
  *
  * @param seen the lines of earlier rosters
  */
 export function reusedIdDoubts(
   roster: readonly Student[],
   seen: readonly Student[],
-): (name: string, members: readonly Student[]) => string | undefined {
+): (name: string) => string | undefined {
   const earlierHolderOf = earlierHolderSearch(roster, seen);
-  return (name, members) => {
-    const holder = members.find(({ id }) => keyOf(id) === keyOf(name));
+  const holders = new Map(roster.map((student) => [keyOf(student.id), student]));
+  return (name) => {
+    const holder = holders.get(keyOf(name));
     const earlier = holder && earlierHolderOf(holder);
     return earlier && `${earlier.name} and ${holder.name} ${BOTH_HAD_ID}`;
   };
@@ -128,5 +141,3 @@ export function reusedIdDoubts(
 
 /** The end of each sentence of {@link reusedIdDoubts}. */
 export const BOTH_HAD_ID = 'have both had this id';
-
-const givenNameOf = ({ name }: Student): string | undefined => keyOf(inOrder(name)).split(' ')[0];

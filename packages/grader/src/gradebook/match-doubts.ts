@@ -2,7 +2,7 @@
 
 import type { HandIn } from '../class/records.ts';
 import { formerNamesakes } from './former-lines.ts';
-import { reusedIdDoubts } from './id-change.ts';
+import { linesOfStudentSearch, reusedIdDoubts } from './id-change.ts';
 import type { Student } from './roster.ts';
 import { alone, keyOf, StudentIndex, withoutZeros } from './student-index.ts';
 
@@ -20,14 +20,15 @@ export function matchDoubts(
   const checks = (['canvasId', 'moodleParticipant'] as const).map((column) =>
     otherNumber(column, handIns, roster),
   );
-  checks.push(otherUsername(handIns, roster));
+  checks.push(otherUsername(handIns, roster, seen));
   const hasBrightspaceNamesake = namesakesBy('brightspaceId', handIns);
   const hasFormerNamesake = formerNamesakeOf(roster, seen);
   const names = new Set(handIns.map(({ student }) => student));
   const doubtAboutId = reusedIdDoubts(roster, seen);
   return (handIn, members) => {
     const [student] = members;
-    const reused = doubtAboutId(handIn.student, members);
+    const isById = members.some(({ id }) => keyOf(id) === keyOf(handIn.student));
+    const reused = isById ? doubtAboutId(handIn.student) : undefined;
     if (reused !== undefined) return reused;
     // No roster has the numbers of Brightspace.
     if (hasBrightspaceNamesake(handIn)) return NAMESAKES;
@@ -79,6 +80,7 @@ function otherNumber(
 function otherUsername(
   handIns: readonly HandIn[],
   roster: readonly Student[],
+  seen: readonly Student[],
 ): (handIn: HandIn, student: Student) => string | undefined {
   const isOfBlackboard = ({ who, localTime }: HandIn): boolean =>
     localTime !== undefined && who !== undefined && Object.keys(who).length === 0;
@@ -87,9 +89,12 @@ function otherUsername(
   const usernames = new Set(handIns.filter(isOfBlackboard).map(({ student }) => keyOf(student)));
   const listed = [...usernames].filter((username) => logins.has(username));
   const hasUsernames = 2 * listed.length >= usernames.size;
-  return (handIn, { id, login }) => {
+  const linesOf = linesOfStudentSearch(roster, usernames.size > 0 ? seen : []);
+  return (handIn, student) => {
+    const { id, login } = student;
     if (!hasUsernames || login === undefined || !isOfBlackboard(handIn)) return undefined;
-    return [id, login].map(keyOf).includes(keyOf(handIn.student))
+    const earlier = linesOf(student).flatMap((line) => line.login ?? []);
+    return [id, login, ...earlier].map(keyOf).includes(keyOf(handIn.student))
       ? undefined
       : `its username on Blackboard is ${handIn.student}, and that of ${id} is ${login}`;
   };

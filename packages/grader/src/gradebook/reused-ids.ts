@@ -40,6 +40,9 @@ export function reusedIdWarnings(
     seen,
   );
   const withLine = new Set(decisions.flatMap(({ id, line }) => (line === undefined ? [] : id)));
+  const answered = [...book.students.flatMap(({ attempts }) => attempts), ...book.unclaimed]
+    .map(({ handIn }) => handIn)
+    .filter(({ belongsTo }) => belongsTo !== undefined);
   return book.students.flatMap(({ student, attempts, comments }) => {
     const sentence = sentenceOf(student);
     if (sentence === undefined) return [];
@@ -60,6 +63,13 @@ export function reusedIdWarnings(
             `the hand-in ${one.student} by whose.csv. That line does not say which of the two it means: write the student's email there.`,
         ),
     ];
-    return [...new Set(gets)].map((text) => `${sentence}, who gets ${text}`);
+    const warnings = [...new Set(gets)].map((text) => `${sentence}, who gets ${text}`);
+    // The members of a group have the same hand-ins.
+    const named = [...new Set(answered.filter((one) => hasId(one.student)))];
+    if (named.length > 1)
+      warnings.push(
+        `${sentence}. whose.csv gives all ${named.length} hand-ins named ${student.id} to ${named[0]?.belongsTo}. If they are of different students, write nobody there, name each file by its student's email, and grade them again.`,
+      );
+    return warnings;
   });
 }

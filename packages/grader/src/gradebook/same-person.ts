@@ -62,6 +62,14 @@ export function nameOf({ name }: Student): string {
     .join();
 }
 
+/** Whether the names of two students have a word in common. */
+export function sharesName(one: Student, other: Student): boolean {
+  const words = new Set(nameOf(one).split(','));
+  return nameOf(other)
+    .split(',')
+    .some((word) => words.has(word));
+}
+
 /** Stands in for `Map.groupBy`, which Node 20 lacks. */
 export function groupedBy(
   lines: readonly Student[],

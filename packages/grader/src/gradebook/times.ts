@@ -32,7 +32,6 @@ export function withTimes(
 ): { readonly parties: readonly Party[]; readonly unused: readonly UnusedTime[] } {
   const groups = parties.map(({ members }) => members);
   const [index, earlierOwnersOf] = [new StudentIndex(groups), byEarlierLines(groups, seen)];
-  const doubtAboutId = reusedIdDoubts(groups.flat(), seen);
   const timed = new Map(parties.map((party) => [party.members, party]));
   const byName = handInsByName(parties);
   const unused: UnusedTime[] = [];
@@ -62,11 +61,6 @@ export function withTimes(
       unused.push({ ...about, why });
       continue;
     }
-    const reused = doubtAboutId(name, party.members);
-    if (reused !== undefined) {
-      unused.push({ ...about, why: `${reused}; write the student's email` });
-      continue;
-    }
     const place = attempt === undefined ? latestPlace(name, party) : attempt - 1;
     const handIn = party.handIns[place];
     if (handIn === undefined) {
@@ -87,6 +81,31 @@ export function withTimes(
     })),
     unused,
   };
+}
+
+/**
+ * Takes out the times under an id that two students have had: nothing tells which roster the table was written for.
+ *
+ * @param seen the lines of earlier rosters
+ */
+export function withoutReusedIds(
+  all: readonly HandInFact[],
+  roster: readonly Student[] = [],
+  seen: readonly Student[] = [],
+): { readonly facts: readonly HandInFact[]; readonly unused: readonly UnusedTime[] } {
+  const doubtAbout = reusedIdDoubts(roster, seen);
+  const unused: UnusedTime[] = [];
+  const facts = all.filter(({ name, line, students, handedInAt }) => {
+    const why = students === undefined && handedInAt !== undefined ? doubtAbout(name) : undefined;
+    if (why !== undefined)
+      unused.push({
+        name,
+        ...(line !== undefined && { line }),
+        why: `${why}; write the student's email`,
+      });
+    return why === undefined;
+  });
+  return { facts, unused };
 }
 
 /** The hand-ins of each name, in the order of their attempts. */

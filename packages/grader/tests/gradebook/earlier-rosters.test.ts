@@ -2,6 +2,7 @@
 
 import { expect, it } from 'vitest';
 import { claimsTo } from '../../src/gradebook/claims.ts';
+import { reusedIdWarnings } from '../../src/gradebook/reused-ids.ts';
 import type { Student } from '../../src/gradebook/roster.ts';
 import { book, handIn } from './a-class.ts';
 
@@ -44,4 +45,29 @@ it('takes no namesake with another number on Canvas for a student who has left',
   ];
   const file = handIn('wangwei_103', { who: { name: 'wangwei', canvasId: '103' } });
   expect(claimsTo(left, [stays], [left, stays]).namesakesOf(file)).toEqual([]);
+});
+
+it('accepts the username on Blackboard that a student had before', () => {
+  const before = { id: '1004', name: 'Grace Murray', login: 'gmurray' };
+  const roster = [
+    { id: '1004', name: 'Grace Hopper', login: 'ghopper' },
+    { id: '1005', name: 'Jim Gray', login: 'jgray' },
+  ];
+  const handIns = ['gmurray', 'jgray'].map((name) =>
+    handIn(name, { who: {}, localTime: '2026-10-05T12:00:00' }),
+  );
+  expect(book({ handIns, roster, seen: [before, ...roster] }).unclaimed).toEqual([]);
+});
+
+it('warns if whose.csv gives several files under a reused id to one student', () => {
+  const [before, today] = [
+    { id: '1', name: 'Grace Hopper', email: 'g@u.example' },
+    { id: '1', name: 'Jim Gray', email: 'j@u.example' },
+  ];
+  const [roster, seen] = [[today, { ...before, id: '2' }], [before]];
+  const handIns = [1, 2].map((attempt) => handIn('1', { attempt, belongsTo: 'g@u.example' }));
+  const warningsOf = (count: number) =>
+    reusedIdWarnings(book({ handIns: handIns.slice(0, count), roster, seen }), seen);
+  expect(warningsOf(1)).toEqual([]);
+  expect(warningsOf(2)).toEqual([expect.stringContaining('all 2 hand-ins named 1 to g@u.example')]);
 });

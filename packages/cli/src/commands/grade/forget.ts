@@ -19,7 +19,7 @@ import { count } from '../../terminal/count.ts';
 import type { Terminal } from '../../terminal/terminal.ts';
 import { sayWhatIsLeft, writeOwnFiles } from './after-forgetting.ts';
 import { doubtsAboutIds, otherRoundsOf, planFor } from './forget-plan.ts';
-import { expectNoFormerNamesake } from './left-students.ts';
+import { expectNoFormerNamesake, expectNoSuccessor } from './left-students.ts';
 import { namedStudents, storeNamedStudents, WHOSE } from './named-students.ts';
 import { asInLastReports } from './report.ts';
 import { copiesOf } from './round-rules.ts';
@@ -145,6 +145,7 @@ async function forgetOne(
   const warn = (text: string): void => terminal.say(terminal.colours.yellow(text));
   const listed = await rosterFor(options, context);
   await expectNoFormerNamesake(student, store, round, listed);
+  await expectNoSuccessor(student, store, round, listed);
   const lines = await namedStudents(store, listed, options, context);
   const plan = await planFor(student, store, round, listed, lines, options.keep);
   if (!plan.hasData && plan.kept.length === 0)

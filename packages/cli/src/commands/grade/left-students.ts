@@ -45,6 +45,23 @@ export async function expectNoFormerNamesake(
   );
 }
 
+/** @throws {InputError} if a name is gone from the roster, and its line has a wholly other one. A deletion cannot be undone. */
+export async function expectNoSuccessor(
+  name: string,
+  store: ClassStore,
+  round: KeptRound,
+  roster: readonly Student[] = [],
+): Promise<void> {
+  const { seenInClass, studentsNamed, successorOfName } = await import('@netsplit/grader');
+  if (studentsNamed(name, [], roster).length > 0) return;
+  const successor = successorOfName(name, roster, await seenInClass(store, round));
+  if (successor === undefined) return;
+  throw new InputError(
+    `The line of ${name} now has the name ${successor.name}.`,
+    `If that is the same student, forget ${successor.id}. Otherwise the two cannot be told apart: that would delete the data of both.`,
+  );
+}
+
 /** Says what to do with the waiting files of students who have left. */
 export async function sayFilesOfLeft(
   book: Gradebook,
@@ -78,13 +95,31 @@ export async function sayFilesOfLeft(
       partner === undefined
         ? `Write nobody into ${WHOSE}, or delete it with grade forget.`
         : `To keep it for the group ${partner.group}, write ${partner.id} into ${WHOSE}.`;
+    const holder = holderOfId(left, seen, roster);
+    const doubt =
+      holder && ` If ${holder.name} is the same student, write ${holder.id} into ${WHOSE}.`;
     terminal.say(
       namesakes.length === 0
-        ? `${name} is of ${who}. ${advice}`
+        ? `${name} is of ${who}. ${advice}${doubt ?? ''}`
         : `${name} may be of ${who}, or of ${namesakes.join(' or ')}. Write its student into ${WHOSE}, or nobody if that student has left.`,
     );
     if (++told === MOST_TOLD) return;
   }
+}
+
+/** The newcomer who has the last id of a student who has left. It may be that student, with another name and email. */
+function holderOfId(
+  left: Student,
+  seen: readonly Student[],
+  roster: readonly Student[],
+): Student | undefined {
+  const isAlike = (one: Student, other: Student): boolean =>
+    one.name === other.name && one.email === other.email;
+  const { id } = seen.findLast((line) => isAlike(line, left)) ?? {};
+  const holder = roster.find((student) => student.id === id);
+  return holder && seen.every((line) => line.id === id || !isAlike(line, holder))
+    ? holder
+    : undefined;
 }
 
 /** The ids of the students whose group on an earlier roster had the name of a hand-in, if today's roster lacks that group. */
