@@ -52,18 +52,30 @@ export const lonelyClient = labTest<ShardedStore>({
   reading: { work: 'lee-2015', section: 'completion record durability' },
   guide: 'Ask again until the answer is there, with no limit on the tries.',
   run: async (subject) => {
-    const cluster = store(subject, { groups: 1, clients: 1, invariants });
+    const cluster = store(subject, { groups: 1, clients: 2, invariants });
     await ask(cluster, join('g1'));
     await done(cluster, put('a', '1'));
-    const others = cluster.nodes.filter((node) => node !== 'c1');
-    cluster.partition(['c1'], others);
+    const clients = cluster.nodesOf('client');
+    const others = cluster.nodes.filter((node) => !clients.includes(node));
+    cluster.partition(clients, others);
     const asked = cluster.request('c1', put('a', '2'));
+    // c2 has had no command yet, so it still has to learn the configuration.
+    const first = cluster.request('c2', put('b', '1'));
     await cluster.runFor(CUT_MS);
     cluster.heal();
     await cluster.runUntil(() => asked.answered, {
       // A wait that doubles may by now be as long as the cut.
       withinMs: 2 * CUT_MS,
       what: `c1 answers its put, after it was cut off for ${CUT_MS} ms`,
+    });
+    await cluster.runUntil(() => first.answered, {
+      withinMs: 2 * CUT_MS,
+      what: `c2 answers its first command, after it was cut off for ${CUT_MS} ms`,
+      cause: () => ({
+        sentence: 'c1 knew the configuration before the cut, and has answered',
+        at: first,
+        advice: 'Ask the masters again until one of them answers, with no limit on the tries.',
+      }),
     });
     await retriesAnyKey(subject);
   },

@@ -10,6 +10,9 @@ const reading = { work: 'chang-2006', section: '5.3 Tablet Serving' };
 
 const PUNCTUATION = 'x=1, y:2;"|/ z';
 
+/** Two pairs of keys. Those of a pair have the same shard, and differ only in their capitals or spaces. */
+const TWINS = ['aB', 'Ab', ' aB', 'aB '];
+
 export const unusualKeys = labTest<ShardedStore>({
   id: 'B14',
   title: 'a key may be named constructor, and a value may be empty',
@@ -21,6 +24,11 @@ export const unusualKeys = labTest<ShardedStore>({
     await expectValue(cluster, 'constructor', '', 'nobody has written to it');
     await done(cluster, put(KEY, ''));
     await expectValue(cluster, KEY, '', 'c1 put 1, and then the empty text');
+    for (const key of TWINS) await done(cluster, put(key, `${key}!`));
+    for (const key of TWINS) {
+      const advice = 'Keys and values are any text. Capitals and spaces count, so change neither.';
+      await expectValue(cluster, key, `${key}!`, 'c1 wrote it', 'c1', () => advice);
+    }
   },
 });
 
