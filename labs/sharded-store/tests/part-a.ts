@@ -203,6 +203,8 @@ const joinAndLeave = labTest<ShardedStore>({
       cluster.expect(
         numbers.join() === '1,2,3,4',
         `there were configurations 1 to 4, and ${master} has output ${numbers.join(', ') || 'none'}`,
+        undefined,
+        'Each master makes every configuration in onEntry and outputs it once, also if the other one was asked. Only the response is for the master that was asked.',
       );
     }
   },

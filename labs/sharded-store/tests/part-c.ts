@@ -2,7 +2,7 @@
 
 import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { Done, ShardedStore } from '../contract.ts';
-import { LOG, shardOf } from '../given.ts';
+import { type Configuration, LOG, shardOf } from '../given.ts';
 import { BusyClients } from './busy-clients.ts';
 import { expectLinearizable } from './history.ts';
 import { cutGroups, moveTo, storeWithShard } from './one-shard.ts';
@@ -29,6 +29,7 @@ import {
   start,
   stop,
   store,
+  type Store,
 } from './store.ts';
 
 const serving = { work: 'chang-2006', section: '5.3 Tablet Serving' };
@@ -40,6 +41,19 @@ const linear = { work: 'herlihy-wing-1990', section: '2.2' };
 const KEY = KEYS[7] ?? '';
 const SHARD = shardOf(KEY);
 
+/** Lets a group join, and waits until it has its shards. If it got none, the scene would pass without a move. */
+async function joinWithShards(cluster: Store, group: string): Promise<Configuration> {
+  const configuration = await ask(cluster, join(group));
+  cluster.expect(
+    configuration.shards.includes(group),
+    `${group} has joined, and configuration ${configuration.number} gives ${group} no shard`,
+    undefined,
+    'Make the tests of part A pass first: a join divides the shards evenly among all groups.',
+  );
+  await settled(cluster, configuration);
+  return configuration;
+}
+
 const shardsMove = labTest<ShardedStore>({
   id: 'C1',
   title: 'when a group joins, its shards come with all their data',
@@ -50,8 +64,7 @@ const shardsMove = labTest<ShardedStore>({
     const cluster = store(subject, { groups: 3, clients: 1, invariants });
     await ask(cluster, join('g1'));
     await fill(cluster);
-    const second = await ask(cluster, join('g2'));
-    await settled(cluster, second);
+    const second = await joinWithShards(cluster, 'g2');
     stop(cluster, 'g1');
     await expectFilled(
       cluster,
@@ -80,7 +93,7 @@ const aGroupLeaves = labTest<ShardedStore>({
     await expectFilled(cluster, 'g1 has left and is down, and g2 has taken its shards over');
     for (const key of KEYS) await done(cluster, append(key, '2'));
     start(cluster, 'g1');
-    await settled(cluster, await ask(cluster, join('g1')));
+    await joinWithShards(cluster, 'g1');
     stop(cluster, 'g2');
     await cluster.runFor(100);
     start(cluster, 'g2');

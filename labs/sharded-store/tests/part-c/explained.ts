@@ -5,6 +5,7 @@ import { differingServers } from '../causes/differing-servers.ts';
 import { earlyCopy } from '../causes/early-copy.ts';
 import { earlyServes } from '../causes/early-serves.ts';
 import { endedSending } from '../causes/ended-sending.ts';
+import { asksItsOwnGroup, confirmedByItself, sentWithoutKey } from '../causes/first-data.ts';
 import { firstDouble } from '../causes/first-double.ts';
 import { firstMove } from '../causes/first-move.ts';
 import { hastyConfiguration } from '../causes/hasty-configuration.ts';
@@ -18,6 +19,7 @@ import { appendAgain, renumberedPut } from '../causes/repeated-write.ts';
 import { staleCopy } from '../causes/stale-copy.ts';
 import { unspokenMove, untoldConfiguration } from '../causes/unbegun-move.ts';
 import { asksOneOnly } from '../causes/unserved-client.ts';
+import { untakenConfiguration } from '../causes/untaken-configuration.ts';
 import { vanishedValue } from '../causes/vanished-value.ts';
 import { withheldShard } from '../causes/withheld-shard.ts';
 import { doubledAppend, writeSteps } from '../causes/write-steps.ts';
@@ -43,6 +45,7 @@ export const firstMoves = explained(
   earlyServes,
   servedAfterStop,
   stoppedUnserved,
+  onlyIn(['C1', 'C2'], confirmedByItself),
   firstMove,
   servedWithoutLog,
   servedTwice,
@@ -51,6 +54,9 @@ export const firstMoves = explained(
   endedSending,
   untoldConfiguration,
   lastingRefusal,
+  onlyIn(['C1', 'C2'], untakenConfiguration),
+  onlyIn(['C1', 'C2'], asksItsOwnGroup),
+  onlyIn(['C1'], sentWithoutKey),
   onlyIn(['C3'], doubledAppend),
   onlyIn(['C3', 'C4'], firstDouble),
   onlyIn(['C3'], differingServers),
@@ -72,6 +78,7 @@ export const movesUnderLoad = explained(
   endedSending,
   untoldConfiguration,
   unspokenMove,
+  onlyIn(['C11'], untakenConfiguration),
   onlyIn(['C14'], writeSteps),
 );
 
