@@ -77,6 +77,20 @@ test.each<[id: string, slip: string, edits: Edit[], sentence: RegExp, advice: Re
     /each new command a greater number/,
   ],
   [
+    'B1',
+    'a server that forgets that it was asked',
+    [inServer('this.asked.set(client, number);', '')],
+    /The command comes out of the log, as at #\d+, but s\d sends c1 nothing/,
+    /has to remember that it was/,
+  ],
+  [
+    'B1',
+    'an entry that names the server instead of the client',
+    [inServer("kind: 'command', client, number", "kind: 'command', client: this.id, number")],
+    /The command comes out of the log/,
+    /does not name c1/,
+  ],
+  [
     'B6',
     'a pause that doubles without a limit',
     [

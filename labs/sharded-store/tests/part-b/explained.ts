@@ -1,7 +1,7 @@
 // Tests of part B with the explainers that fit their scenes.
 
 import { explained, explainedTest } from '@netsplit/harness';
-import { answerWithoutResult, outdatedRead } from '../causes/first-answers.ts';
+import { answerWithoutResult, outdatedRead, unansweredEntry } from '../causes/first-answers.ts';
 import { firstDouble } from '../causes/first-double.ts';
 import { lostAppend } from '../causes/lost-append.ts';
 import { onlyIn } from '../causes/only-in.ts';
@@ -26,6 +26,7 @@ export const firstCommands = explained(
   onlyIn(['B1', 'B2'], untakenConfiguration),
   onlyIn(['B1'], wrongWrite),
   onlyIn(['B1'], outdatedRead),
+  onlyIn(['B1'], unansweredEntry),
   onlyIn(['B3'], firstDouble),
 ).map((test) => (test.id === 'B6' ? explainedTest(test, slowClient, growingPauses) : test));
 
