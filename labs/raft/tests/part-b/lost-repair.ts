@@ -14,7 +14,7 @@ import { replicate } from '../entries.ts';
 import { lose, nextSent } from '../next-message.ts';
 import { except, raftCluster, type RaftCluster } from '../raft-cluster.ts';
 import { stopClock } from '../stopped-clocks.ts';
-import { keepTheLeaderBusy, loseTheHeartbeats } from './steady-commands.ts';
+import { keepTheLeaderBusy, loseTheHeartbeats, RUSH_EVERY_MS } from './steady-commands.ts';
 
 const EVERY_MS = HEARTBEAT_MS / 2;
 
@@ -33,6 +33,10 @@ export const aLostRepair: LabTest = labTest<Raft>({
     await loseARepair(raftCluster(subject, { invariants: contractInvariants }));
     await fillTheWindow(raftCluster(subject, { invariants: contractInvariants }));
     await keepTheLeaderBusy(raftCluster(subject, { invariants: contractInvariants }));
+    await keepTheLeaderBusy(
+      raftCluster(subject, { invariants: contractInvariants }),
+      RUSH_EVERY_MS,
+    );
     const invariants = [...contractInvariants, whoHearsOrVotesWaits];
     await loseTheHeartbeats(raftCluster(subject, { invariants }));
   },

@@ -11,6 +11,7 @@ import { lose } from '../next-message.ts';
 import { except, raftCluster, scatter } from '../raft-cluster.ts';
 import { stopClock } from '../stopped-clocks.ts';
 import { askAfterARefusal } from './free-vote.ts';
+import { askAfterEntries } from './kept-vote.ts';
 
 export const aRepeatedRequest = labTest<Raft>({
   id: 'B41',
@@ -20,8 +21,10 @@ export const aRepeatedRequest = labTest<Raft>({
     'First make B7 pass. Compare the logs before every vote. A server that has refused a candidate is in its term, and its vote is still free.',
   run: async (subject, { seed }) => {
     // The voter may begin a term of its own before the requests arrive. Then the round shows nothing.
-    for (let round = 1; round <= 3; round++)
+    for (let round = 1; round <= 3; round++) {
       await askAfterARefusal(raftCluster(subject, { seed: seed + round, servers: 7, invariants }));
+      await askAfterEntries(raftCluster(subject, { seed: seed + round, servers: 5, invariants }));
+    }
     const cluster = raftCluster(subject, { invariants });
     const voter = await agreeOn(cluster, put('x', 1));
     const command = put('x', 2);

@@ -9,12 +9,15 @@ import type { RaftCluster } from '../raft-cluster.ts';
 
 const EVERY_MS = HEARTBEAT_MS / 2;
 
-export async function keepTheLeaderBusy(cluster: RaftCluster): Promise<void> {
+/** More often than a timer fires that collects commands for one message or one sync. */
+export const RUSH_EVERY_MS = 4;
+
+export async function keepTheLeaderBusy(cluster: RaftCluster, everyMs = EVERY_MS): Promise<void> {
   const leader = await agreeOn(cluster, put('x', 'first'));
   const since = cluster.eventCount;
-  for (let ms = 0; ms < 2 * ELECTION_TIMEOUT_MAX_MS; ms += EVERY_MS) {
+  for (let ms = 0; ms < ELECTION_TIMEOUT_MAX_MS + 12 * everyMs; ms += everyMs) {
     propose(cluster, leader, put('x', ms));
-    await cluster.runFor(EVERY_MS);
+    await cluster.runFor(everyMs);
   }
   const request = sentIn(cluster, 'RequestVote').find(({ event }) => event > since);
   if (request === undefined) return;
@@ -24,10 +27,10 @@ export async function keepTheLeaderBusy(cluster: RaftCluster): Promise<void> {
   const agoMs = Math.round(request.atMs - (heard?.atMs ?? 0));
   cluster.expect(
     false,
-    `${leader} got a command every ${EVERY_MS} ms, and nothing was lost. ${request.node} stood for election ${agoMs} ms after the last AppendEntries had reached it (#${heard?.event})`,
+    `${leader} got a command every ${everyMs} ms, and nothing was lost. ${request.node} stood for election ${agoMs} ms after the last AppendEntries had reached it (#${heard?.event})`,
     request,
     agoMs >= ELECTION_TIMEOUT_MIN_MS
-      ? 'Each follower needs an AppendEntries every HEARTBEAT_MS. If every command sets the sending timer anew, that timer never fires.'
+      ? 'Each follower needs an AppendEntries every HEARTBEAT_MS. If every command sets a timer for sending or for the sync anew, that timer never fires.'
       : 'Every AppendEntries of your leader sets the election timer anew, also one with entries.',
   );
 }

@@ -6,8 +6,10 @@ import type { Raft } from '../../contract.ts';
 import { HEARTBEAT_MS } from '../../given.ts';
 import { agreeOn, latestLeader, LEADER_WITHIN_MS, propose } from '../cluster-scenes.ts';
 import { put } from '../commands.ts';
-import { safetyInvariants } from '../invariants.ts';
+import { safetyInvariants, sameCommandAtAnIndex } from '../invariants.ts';
+import { promiseInvariants } from '../kept-promises.ts';
 import { cutOff, except, raftCluster, type RaftCluster } from '../raft-cluster.ts';
+import { aConflict, anOverlap, crashAfterEachWrite } from './interrupted-entries.ts';
 
 /** One more than the entries of the next leader: a no-op, perhaps, and a command. */
 const MOST_LOST = 3;
@@ -18,7 +20,7 @@ export const replacedEntries = labTest<Raft>({
   reading: { work: 'ongaro-ousterhout-2014', section: 'Figure 2, State' },
   guide:
     'Write every change of the log. Its length does not tell whether it has changed: an entry may have replaced another one.',
-  run: async (subject) => {
+  run: async (subject, { seed }) => {
     for (let lost = 1; lost <= MOST_LOST; lost++) {
       const cluster = raftCluster(subject, { invariants: safetyInvariants });
       const old = await agreeOn(cluster, put('x', 1));
@@ -30,6 +32,11 @@ export const replacedEntries = labTest<Raft>({
     const isElected = (): boolean => latestLeader(cluster) !== undefined;
     await cluster.runUntil(isElected, { withinMs: LEADER_WITHIN_MS, what });
     await replaceAndRestart(cluster, cluster.need(latestLeader(cluster), what), MOST_LOST);
+    // The scene has better advice for a server that applies a lost entry.
+    const invariants = promiseInvariants.filter((rule) => rule !== sameCommandAtAnIndex);
+    const newCluster = (): RaftCluster => raftCluster(subject, { seed, invariants });
+    for (const approach of [aConflict, anOverlap(0), anOverlap(7)])
+      await crashAfterEachWrite(newCluster, approach);
   },
 });
 

@@ -8,13 +8,14 @@ import { safetyInvariants } from '../invariants.ts';
 import { loseTheLeader, restart } from '../leaderless.ts';
 import { except, raftCluster } from '../raft-cluster.ts';
 import { askTwice } from '../part-a/timer-scenes.ts';
+import { askAfterEntries } from '../part-b/kept-vote.ts';
 
 export const theLastVoteCounts = labTest<Raft>({
   id: 'C17',
   title: 'after one restart or two, a server has the vote of its present term, and no earlier one',
   reading: { work: 'ongaro-ousterhout-2014', section: 'Figure 2, State' },
   guide:
-    'First make C3 pass. In onStart, each record of a term replaces both currentTerm and votedFor: the last one counts. If onStart rewrites the journal, it writes the vote, too.',
+    'First make C3 pass. In onStart, each record of a term replaces both currentTerm and votedFor: the last one counts. If you rewrite the journal, in onStart or after a conflict, write the vote, too.',
   run: async (subject, { seed }) => {
     for (let round = 1; round <= 6; round++) {
       const cluster = raftCluster(subject, { seed: seed + round, invariants: safetyInvariants });
@@ -31,6 +32,15 @@ export const theLastVoteCounts = labTest<Raft>({
       };
       await askTwice(cluster, restarts, [first, second, voter]);
       await agreeOn(cluster, put('x', 'the end'));
+    }
+    // A server may rewrite its journal when entries replace others.
+    for (let round = 1; round <= 3; round++) {
+      const cluster = raftCluster(subject, {
+        seed: seed + round,
+        servers: 5,
+        invariants: safetyInvariants,
+      });
+      await askAfterEntries(cluster, (voter) => restart(cluster, voter));
     }
   },
 });
