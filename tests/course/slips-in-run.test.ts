@@ -160,6 +160,25 @@ test('no experiment counts if the run passes without it', async () => {
   expect(await findSlipsInRun(search)).toEqual([]);
 });
 
+test.each([
+  ['breaks', "waiting.request.kind !== 'echo'", 0],
+  ['keeps', 'true', 1],
+])(
+  'an experiment counts only if it keeps the earlier examples: one that %s them',
+  async (_how, withChange, listed) => {
+    // A1 has only echoes, and B2 none.
+    const condition = `new Map([[0, 0]]).get(0) ? ${withChange} : waiting.request.kind === 'echo'`;
+    const edit: Edit = ['index.ts', 'this.send(', `if (${condition}) $&`];
+    const subject = await editedReference('first-contact', [edit]);
+    const tests = (await testsOf('first-contact')).filter(({ id }) => ['A1', 'B2'].includes(id));
+    const [first, { failure } = {}] = await runTests({ tests, subject, twice: false });
+    if (first?.status !== 'passed' || failure === undefined) throw new Error('only B2 should fail');
+    const labDir = join(import.meta.dirname, '../../labs/first-contact');
+    const search = { labDir, source: 'solution', tests, failure, seed: 1 } as const;
+    expect(await findSlipsInRun({ ...search, files: subject.code.files })).toHaveLength(listed);
+  },
+);
+
 test('the search ends in a handler with a long loop, and keeps the slips before it', async () => {
   const loop = 'for (let n = 0; n < 3e6; n++);';
   expect(await slipsOf(`[9, 10].sort(); ${loop} Math.max([1, 2])`)).toMatchObject([

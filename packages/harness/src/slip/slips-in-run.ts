@@ -9,6 +9,7 @@ import { RunBudget } from '../repair/run-budget.ts';
 import type { FailureReport } from '../report/failure-report.ts';
 import type { SourceFile } from '../subject/check.ts';
 import type { Problem } from '../subject/problem.ts';
+import type { LabTest } from '../testing/lab-test.ts';
 import { DEFAULT_RUNS } from '../testing/test-run.ts';
 import { copySuspects } from './copies.ts';
 import { falsySuspects, otherNoneSuspects } from './missing-values.ts';
@@ -30,6 +31,8 @@ type SuspectInFile = Suspect & { readonly file: SourceFile };
 /** Gets the value of the suspect with this slot, and returns the value with which the code goes on. */
 type Probe = (slot: number, value: unknown) => unknown;
 
+const unchanged: Probe = (_slot, value) => value;
+
 /** A longer run would make the student wait twice. It is searched only this far, and gets no experiments. */
 const MOST_EVENTS = 40_000;
 /** Handlers with long loops reach this limit first. It holds for all runs of a search together. */
@@ -45,7 +48,7 @@ export async function findSlipsInRun(search: SlipSearch): Promise<readonly Probl
   if (test === undefined || test.kind === 'exhaustive' || isSlow(failure.violation)) return [];
   const suspects = suspectsIn(files);
   if (suspects.length === 0) return [];
-  let probe: Probe = (_slot, value) => value;
+  let probe = unchanged;
   let valuesLeft = MOST_VALUES;
   const watch: Probe = (slot, value) => {
     if (valuesLeft-- <= 0) throw new Error('the search for slips has seen enough values');
@@ -60,6 +63,21 @@ export async function findSlipsInRun(search: SlipSearch): Promise<readonly Probl
     probe = next;
     const options = { seed, runs, faultSet, case: smallest, maxEvents };
     return (await budget.run(test, subject, options)) === 'passed';
+  };
+
+  // A change may spare the code a part of the scene, such as a move of shards that it no longer asks for.
+  const earlier = tests.slice(0, tests.indexOf(test)).filter(({ kind }) => kind === 'example');
+  const breaksEarlierExample = async (change: Probe): Promise<boolean> => {
+    const budget = new RunBudget(MOST_EVENTS);
+    const outcomeOf = (example: LabTest, next: Probe): Promise<string> => {
+      probe = next;
+      return budget.run(example, subject, { seed, runs, faultSet, maxEvents: MOST_EVENTS });
+    };
+    for (const example of earlier) {
+      if ((await outcomeOf(example, change)) !== 'failed') continue;
+      if ((await outcomeOf(example, unchanged)) === 'passed') return true;
+    }
+    return false;
   };
 
   const found = new Map<number, { slip: Slip; file: SourceFile }>();
@@ -77,7 +95,9 @@ export async function findSlipsInRun(search: SlipSearch): Promise<readonly Probl
     const problem = problemOf(file, { ...slip, what: `in ${test.id}, ${slip.what}` });
     if (slip.standIns === undefined) problems.push(problem);
     for (const [index, { change }] of (slip.standIns ?? []).entries()) {
-      if (!(await passesWith(replacing(suspects, slot, index), experiments))) continue;
+      const changed = replacing(suspects, slot, index);
+      if (!(await passesWith(changed, experiments)) || (await breaksEarlierExample(changed)))
+        continue;
       problems.push({ ...problem, cure: `${problem.cure}. With ${change}, the run passes` });
       break;
     }
