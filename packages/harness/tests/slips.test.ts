@@ -122,3 +122,24 @@ test.each([
 ])('%s is no slip', (statements) => {
   expect(slipsOf(statements)).toEqual([]);
 });
+
+test.each([
+  ['onStart() { this.ready = true; }', /^onStart of Replica reads the log.*super\.onStart\(\)/],
+  ['override onTimer() { f(); }', /^onTimer of Replica.*use onTick/],
+  ['onMessage() {}', /^onMessage of Replica.*use onMessageFrom/],
+  ['onStart() { super.onStart(); } onTick() {}', /^$/],
+])('a server with a replicated log and %s', (method, said) => {
+  const slipsWith = (entries: string): string =>
+    findSlips([
+      {
+        path: '',
+        name: 'src/index.ts',
+        text: `class S extends Replica<E> { ${entries} ${method} }`,
+      },
+    ])
+      .map(({ what, cure }) => `${what}: ${cure}`)
+      .join();
+  expect(slipsWith('onEntry() {}')).toMatch(said);
+  // In other labs, Replica is the student's own class.
+  expect(slipsWith('')).toBe('');
+});

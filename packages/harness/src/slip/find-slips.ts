@@ -9,6 +9,7 @@ import { loopSlips } from './loops.ts';
 import { looseMethodSlips } from './loose-methods.ts';
 import { mistypedSlips } from './mistyped.ts';
 import { parseAll, problemOf } from './slip.ts';
+import { takenMethodSlips } from './taken-methods.ts';
 import { timerNames, timerSlips } from './timer-names.ts';
 
 /**
@@ -27,6 +28,7 @@ export function findSlips(files: readonly SourceFile[]): readonly Problem[] {
         ...mistypedSlips(node),
         ...collectionSlips(node),
         ...looseMethodSlips(node),
+        ...takenMethodSlips(node),
         ...emptyCatchSlips(node),
         ...loopSlips(node),
         ...(timers === undefined ? [] : timerSlips(node, timers)),
