@@ -1,8 +1,9 @@
 // Part B: the log holds a command twice, and replicas apply it in one go after a restart.
 
-import { explainedTest, labTest, type LabTest } from '@netsplit/harness';
+import { explainedTest, labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { ReplicatedLog } from '../../contract.ts';
 import { HEARTBEAT_MS, ROUND_TRIP_MS } from '../../given.ts';
+import { ByHand } from '../by-hand.ts';
 import { wrongAnswer } from '../causes/wrong-results.ts';
 import {
   ANSWER_WITHIN_MS,
@@ -17,9 +18,10 @@ import {
   restart,
   told,
 } from '../log-cluster.ts';
-import { logLaws } from '../log-laws.ts';
-import { connectOnly, favour } from '../steering.ts';
+import { expectLinearizable, logLaws } from '../log-laws.ts';
+import { ALONE_MS, connectOnly, favour } from '../steering.ts';
 import { valueText } from '../vote-count.ts';
+import { lead, propose } from './hand-steps.ts';
 import { holdersOf } from './sent-stores.ts';
 
 const STEP_MS = 4 * HEARTBEAT_MS;
@@ -35,12 +37,34 @@ function toldCopies(cluster: LogCluster, { request }: Asked): string {
     : `. ${told(request)} is chosen for the slots ${slots.join(' and ')}`;
 }
 
+/** The log holds a, b and a copy of a. The client of a hears only the leader that leaves out the copy. */
+function answerAtTheCopy(subject: Subject<ReplicatedLog>): void {
+  const cluster = logCluster(subject, { clients: 4, invariants: logLaws, isByHand: true });
+  const hand = new ByHand(cluster);
+  lead(hand, 'r1', 'r2', 'r3');
+  // r1 alone accepts three commands, and a is the last.
+  propose(hand, 'c3', 'r1', 'c');
+  propose(hand, 'c4', 'r1', 'd');
+  propose(hand, 'c1', 'r1', 'a');
+  hand.lose('r1', 'r3');
+  lead(hand, 'r2', 'r3');
+  hand.deliverFirst('c1', 'r2', 1);
+  propose(hand, 'c2', 'r2', 'b');
+  hand.roundTrip('r2', 'r3');
+  hand.deliverFirst('r2', 'r1', 1);
+  hand.wake('r1', 3 * ALONE_MS);
+  hand.roundTrip('r1', 'r3');
+  hand.roundTrip('r1', 'r3');
+  hand.deliverInReverse('r1', 'c1');
+  expectLinearizable(cluster);
+}
+
 const behindACopy = labTest<ReplicatedLog>({
   id: 'B88',
   title: 'a copy of a command in the log does not hold up the slots behind it',
   reading: { work: 'lamport-2001', section: '§3' },
   guide:
-    'First make B25 pass. In this scene two leaders give x ← x + b a slot each. When you leave out a copy, go on with the next chosen slot: no later message may come to make you look again.',
+    'First make B25 pass. In this scene two leaders give x ← x + b a slot each. Apply all chosen slots in one loop, and go on when you leave out a copy: no later message may come to make you look again.',
   run: async (subject) => {
     const cluster = logCluster(subject, { clients: 2, invariants: logLaws });
     for (const client of ['c1', 'c2']) await getDone(cluster, client, append('x', client));
@@ -73,6 +97,7 @@ const behindACopy = labTest<ReplicatedLog>({
       `${told(last)} was chosen while ${third} was down, and then ${first} and ${second} restarted. ${third} has not applied it within ${ANSWER_WITHIN_MS} ms${toldCopies(cluster, asked)}`,
       cluster.operations.at(-1),
     );
+    answerAtTheCopy(subject);
   },
 });
 

@@ -1,14 +1,16 @@
 // Part B: the replicas delete their first slots while one of them still lacks the later ones, and then they restart.
 
-import { explainedTest, labTest, type LabTest } from '@netsplit/harness';
+import { explainedTest, labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { ReplicatedLog } from '../../contract.ts';
 import { HEARTBEAT_MS } from '../../given.ts';
+import { ByHand } from '../by-hand.ts';
 import { withGuide } from '../causes/guides.ts';
 import { whereItStops, whoIsBehind } from '../causes/log-stalls.ts';
 import { deletedWhileLacking } from '../causes/lacking-replica.ts';
 import { onlyStores } from '../causes/only-stores.ts';
 import {
+  cutOff,
   except,
   getDone,
   lastHeardBy,
@@ -19,9 +21,10 @@ import {
 } from '../log-cluster.ts';
 import { ALONE_MS, favour, lawsWith } from '../steering.ts';
 import { DELETED_WITHIN_MS, expectToCatchUp } from './catching-up.ts';
+import { lead, propose } from './hand-steps.ts';
 
 const guide =
-  'Delete only the slots that every replica has applied. Compare whole names on the disk: slot/1 is the beginning of slot/10. After a restart, your saved store does not tell how far the others are.';
+  'Delete only the slots that every replica has applied. Compare whole names on the disk: slot/1 is the beginning of slot/10. After a restart, your saved store does not tell how far the others are. Save that a slot is chosen before you say that you have it, also if you learned that as the leader.';
 
 /** Their slots have two digits, and begin like the first. */
 const LATER_COMMANDS = 11;
@@ -71,6 +74,57 @@ async function restartBothToFollow(
   await favour(cluster, away, [leader, follower]);
 }
 
+/** The leader applies a command, and reports that to the next leader. It crashes before it has a reason to save its store. */
+async function restartAFormerLeader(subject: Subject<ReplicatedLog>): Promise<void> {
+  const cluster = logCluster(subject, { invariants: lawsWith(guide), maxEvents: 1_000_000 });
+  await getDone(cluster, 'c1', put('x', 'a'));
+  const old = lastHeardBy(cluster, 'c1');
+  const [away = ''] = except(cluster, old);
+  cluster.crash(away);
+  await getDone(cluster, 'c1', put('y', 'b'));
+  await cluster.runFor(2 * HEARTBEAT_MS);
+  cutOff(cluster, old);
+  cluster.restart(away);
+  await cluster.runFor(ALONE_MS);
+  cluster.heal();
+  for (const to of except(cluster, old)) {
+    const late = { from: old, to, delayMs: LATE_MS, forMs: LATE_MS };
+    cluster.inject({ kind: 'link', atMs: cluster.nowMs, ...late });
+  }
+  await cluster.runFor(2 * HEARTBEAT_MS);
+  cluster.crash(old);
+  await cluster.runFor(LATE_MS + DELETED_WITHIN_MS);
+  cluster.restart(old);
+  await expectToCatchUp(cluster, old, 'c1');
+}
+
+/** The code decides whether the heartbeat that lets r2 delete follows the request for b at once, or only later. */
+function voteBehindADeletedSlot(subject: Subject<ReplicatedLog>): void {
+  const invariants = lawsWith(
+    'In this scene all replicas have applied a. r2 votes for b in the next slot, and then hears that it may delete the slot of a. Delete nothing behind the last slot that all have applied: a later vote may be chosen.',
+  );
+  for (const isAtOnce of [true, false]) {
+    const hand = new ByHand(logCluster(subject, { clients: 3, invariants, isByHand: true }));
+    lead(hand, 'r1', 'r2', 'r3');
+    propose(hand, 'c1', 'r1', 'a');
+    for (const waitMs of [0, 0, HEARTBEAT_MS]) {
+      hand.wake('r1', waitMs);
+      hand.roundTrip('r1', 'r2', 'r3');
+    }
+    propose(hand, 'c2', 'r1', 'b');
+    hand.deliverFirst('r1', 'r2', isAtOnce ? 2 : 1);
+    hand.deliverFirst('r2', 'r1', Infinity);
+    hand.lose('r1', 'r2');
+    if (!isAtOnce) {
+      hand.wake('r1', DELETED_WITHIN_MS);
+      hand.deliverFirst('r1', 'r2', Infinity);
+    }
+    lead(hand, 'r3', 'r2');
+    propose(hand, 'c3', 'r3', 'c');
+    hand.roundTrip('r3', 'r2');
+  }
+}
+
 const test = labTest<ReplicatedLog>({
   id: 'B84',
   title: 'replicas that delete their first slots keep the later ones, also after a restart',
@@ -84,6 +138,8 @@ const test = labTest<ReplicatedLog>({
       if (!cluster.isUp(parts.away)) cluster.restart(parts.away);
       await expectToCatchUp(cluster, parts.away, 'c1');
     }
+    await restartAFormerLeader(subject);
+    voteBehindADeletedSlot(subject);
   },
 });
 
