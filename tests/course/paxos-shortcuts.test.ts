@@ -70,6 +70,13 @@ test.each([
     'install({ ...message.state, latest: [] })',
     /sent again/,
   ],
+  [
+    'B79',
+    'a store that does not replace the known clients',
+    'install(message.state)',
+    'install({ ...message.state, latest: [...message.state.latest, ...this.latest] })',
+    /sent again/,
+  ],
   ['B79', 'an old store', 'message.state.applied > this.applied && ', '', /applied slot \d+ after/],
 ])('%s rejects %s', async (id, _, was, now, sentence) => {
   const failures = await failuresWith('paxos', [...BOTH, [REPLICA, was, now]], id);

@@ -52,7 +52,7 @@ const onlyWhatWasProposed = invariant<Synod>(
 );
 
 /** §2.2: a value is chosen when a majority of the acceptors has accepted one proposal with it. */
-const chosenByAMajority = invariant<Synod>(
+export const chosenByAMajority = invariant<Synod>(
   'a value is chosen when a single proposal with that value has been accepted by a majority of the acceptors',
   (report, cluster) => {
     const acceptors = acceptorsOf(cluster.nodes).length;

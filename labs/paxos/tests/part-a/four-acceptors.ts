@@ -3,7 +3,7 @@
 import type { Subject } from '@netsplit/harness';
 import type { Synod } from '../../contract.ts';
 import { cutOff, lose, propose, synod } from '../synod.ts';
-import { synodLaws } from '../synod-laws.ts';
+import { chosenByAMajority, synodLaws } from '../synod-laws.ts';
 
 const ADVICE =
   'Half of the acceptors are no majority: the other half may do something else. In both phases, compare with majority(acceptorsOf(this.peers).length).';
@@ -26,7 +26,9 @@ export async function fourAcceptors(subject: Subject<Synod>): Promise<void> {
     ADVICE,
   );
   // All promise, and two accept. The rules fail a proposer that answers.
-  const invariants = synodLaws.map((law) => ({ ...law, advice: ADVICE }));
+  const invariants = synodLaws.map((law) =>
+    law === chosenByAMajority ? { ...law, advice: ADVICE } : law,
+  );
   const promised = synod(subject, { ...spec, invariants });
   for (const to of ['a1', 'a2']) lose(promised, 'Accept', { to });
   propose(promised, 'p1', 'red');

@@ -3,6 +3,7 @@
 
 import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { Synod } from '../../contract.ts';
+import { ROUND_TRIP_MS } from '../../given.ts';
 import { acceptedBy, chosenFor, cutOff, lose, propose, restart, synod } from '../synod.ts';
 import { synodLaws } from '../synod-laws.ts';
 
@@ -121,6 +122,26 @@ async function refuseAfterAPromise(subject: Subject<Synod>): Promise<void> {
   );
 }
 
+/** As in {@link aLateAcceptance}, but a refusal ends the first ballot. Either proposer may have the higher one. */
+async function refuseAfterAVote(subject: Subject<Synod>): Promise<void> {
+  for (const [proposer, rival] of [
+    ['p1', 'p2'],
+    ['p2', 'p1'],
+  ] as const) {
+    const cluster = synod(subject, { invariants });
+    cutOff(cluster, 'a3');
+    cluster.cutOneWay(rival, 'a1');
+    propose(cluster, proposer, 'red');
+    await cluster.runFor(1);
+    propose(cluster, rival, 'blue');
+    // By then a1 has accepted, a2 has refused, and both answers have arrived.
+    await cluster.runFor(ROUND_TRIP_MS);
+    cluster.crash(rival);
+    lose(cluster, 'Accept', { to: 'a1' });
+    await cluster.runFor(LATE_MS);
+  }
+}
+
 const aLateAcceptance = labTest<Synod>({
   id: 'A16',
   title: 'acceptances of different ballots do not make a majority together',
@@ -145,6 +166,7 @@ const aLateAcceptance = labTest<Synod>({
       cluster.heal();
       await chosenFor(cluster, asked);
     }
+    await refuseAfterAVote(subject);
   },
 });
 

@@ -7,6 +7,7 @@ import { ByHand, expectAnAnswer } from '../by-hand.ts';
 import { append, logCluster } from '../log-cluster.ts';
 import { proposeA } from '../several-parts/interrupted-saves.ts';
 import { lawsWith } from '../steering.ts';
+import { promiseInAnotherRole } from './former-roles.ts';
 
 const B = append('x', 'b');
 
@@ -75,5 +76,6 @@ export const impliedPromises: LabTest = labTest<ReplicatedLog>({
     await expectAnAnswer(logCluster(subject));
     ownPromise(subject);
     promiseOfAVote(subject);
+    promiseInAnotherRole(subject);
   },
 });

@@ -6,9 +6,14 @@ import type { ReplicatedLog } from '../../contract.ts';
 import { ByHand, expectAnAnswer } from '../by-hand.ts';
 import { logCluster } from '../log-cluster.ts';
 import { ALONE_MS, lawsWith } from '../steering.ts';
+import { requestToACandidate } from './former-roles.ts';
 import { hearOfAForeignChoice } from './foreign-choice.ts';
-import { propose } from './hand-steps.ts';
-import { collectedCommand, requestBetweenVoteAndPromise } from './overtaken-leader.ts';
+import { lead, propose } from './hand-steps.ts';
+import {
+  collectedCommand,
+  requestAfterAPromise,
+  requestBetweenVoteAndPromise,
+} from './overtaken-leader.ts';
 
 const guide =
   'A replica may promise a higher ballot while it waits for the promises of its own. Then its own ballot is over: it must not lead with promises that arrive later, nor accept its own proposals in that ballot.';
@@ -41,6 +46,26 @@ function promiseOfAnOldBallot(subject: Subject<ReplicatedLog>): void {
   proposeToR2(hand, 'c1', 'r1');
 }
 
+/** Among three replicas, the first promise of another one ends phase 1. Only a larger cluster leaves a promise over. */
+function promiseOfAnEarlierTry(subject: Subject<ReplicatedLog>): void {
+  const invariants = lawsWith(
+    'In this scene only r2 promises the first ballot of r1, and then votes for b. Only r5 promises a later ballot of r1. These promises make no majority together. Forget all promises whenever you begin a ballot, also if you were a candidate already.',
+  );
+  const hand = new ByHand(
+    logCluster(subject, { replicas: 5, clients: 2, invariants, isByHand: true }),
+  );
+  hand.wakeUntilSent('r1');
+  hand.roundTrip('r1', 'r2');
+  lead(hand, 'r3', 'r2', 'r4');
+  propose(hand, 'c2', 'r3', 'b');
+  hand.roundTrip('r3', 'r2', 'r4');
+  hand.wake('r1', 3 * ALONE_MS);
+  hand.lose('r1', 'r2');
+  hand.roundTrip('r1', 'r5');
+  propose(hand, 'c1', 'r1', 'a');
+  hand.roundTrip('r1', 'r2', 'r5');
+}
+
 export const overtakenCandidate: LabTest = labTest<ReplicatedLog>({
   id: 'B71',
   title: 'a replica that a higher ballot has overtaken gets nothing chosen in its own',
@@ -63,5 +88,8 @@ export const overtakenCandidate: LabTest = labTest<ReplicatedLog>({
     promiseOfAnOldBallot(subject);
     collectedCommand(subject);
     requestBetweenVoteAndPromise(subject);
+    requestAfterAPromise(subject);
+    requestToACandidate(subject);
+    promiseOfAnEarlierTry(subject);
   },
 });

@@ -45,3 +45,15 @@ export function requestBetweenVoteAndPromise(subject: Subject<ReplicatedLog>): v
   hand.deliverInReverse('r1', 'r2');
   hand.roundTrip('r3', 'r1');
 }
+
+export function requestAfterAPromise(subject: Subject<ReplicatedLog>): void {
+  const hand = begin(
+    subject,
+    'In this scene r1 leads, and promises a higher ballot of r2. Then it gets a command, and r3 has not heard of that ballot. A leader stops when it promises a higher ballot. It must not wait for a refusal or a heartbeat, because its own vote would break its promise.',
+  );
+  lead(hand, 'r2', 'r1');
+  propose(hand, 'c1', 'r1', 'a');
+  hand.roundTrip('r1', 'r3');
+  propose(hand, 'c2', 'r2', 'b');
+  hand.roundTrip('r2', 'r1');
+}

@@ -1,7 +1,10 @@
 // Part B: replicas restart with slots that they have accepted and not applied. The next leader needs each of them.
 
-import type { LabTest } from '@netsplit/harness';
+import { labTest, type LabTest, type Subject } from '@netsplit/harness';
+import type { ReplicatedLog } from '../../contract.ts';
 import { HEARTBEAT_MS } from '../../given.ts';
+import { ByHand } from '../by-hand.ts';
+import { lead, propose } from './hand-steps.ts';
 import { BEHIND, makeHole, TRIES_AFTER_MS } from './holes.ts';
 import {
   append,
@@ -16,7 +19,7 @@ import {
 } from '../log-cluster.ts';
 import { logLaws } from '../log-laws.ts';
 import { sceneTest, type Tested } from '../scene-test.ts';
-import { ALONE_MS, connectOnly, favour, finish, runAtMost } from '../steering.ts';
+import { ALONE_MS, connectOnly, favour, finish, lawsWith, runAtMost } from '../steering.ts';
 
 /** Three replicas, and clients that know the leader. */
 async function withClients({ subject, invariants }: Tested, clients: number): Promise<LogCluster> {
@@ -78,17 +81,37 @@ const behindAHole = sceneTest(
   },
 );
 
-const savedNoOp = sceneTest(
-  {
-    id: 'B50',
-    title: 'a replica that restarts still knows that it has accepted a command that does nothing',
-    guide:
-      'A command that does nothing may be chosen. Save it with its ballot before you answer, like any other.',
-  },
-  withClients,
-  async (begin) => {
+/** The no-op replaces a vote on the disk of r1. */
+function noOpOverAVote(subject: Subject<ReplicatedLog>): void {
+  const invariants = lawsWith(
+    'In this scene r1 accepts a, then a command that does nothing for the same slot, and restarts. That vote replaces the old one like any other, also on the disk.',
+  );
+  const hand = new ByHand(logCluster(subject, { clients: 2, invariants, isByHand: true }));
+  lead(hand, 'r1', 'r2', 'r3');
+  propose(hand, 'c1', 'r1', 'a');
+  hand.lose('r1', 'r2');
+  propose(hand, 'c2', 'r1', 'b');
+  hand.deliverFirst('r1', 'r2', 1);
+  hand.lose('r1', 'r3');
+  // r2 fills the hole with the vote of r1, and only r2 knows that.
+  lead(hand, 'r2', 'r3');
+  hand.roundTrip('r2', 'r1');
+  hand.restart('r1');
+  lead(hand, 'r3', 'r1');
+  hand.roundTrip('r3', 'r1');
+}
+
+const SAVE_THE_NO_OP =
+  'A command that does nothing may be chosen. Save it with its ballot before you answer, like any other.';
+
+const savedNoOp = labTest<ReplicatedLog>({
+  id: 'B50',
+  title: 'a replica that restarts still knows that it has accepted a command that does nothing',
+  reading: { work: 'lamport-2001', section: '§3' },
+  guide: SAVE_THE_NO_OP,
+  run: async (subject) => {
     for (const afterMs of TRIES_AFTER_MS) {
-      const cluster = await begin(2);
+      const cluster = await withClients({ subject, invariants: lawsWith(SAVE_THE_NO_OP) }, 2);
       const old = await makeHole(cluster, afterMs);
       cluster.crash(old);
       // The next leader fills the hole, and only it knows that this is chosen.
@@ -100,8 +123,9 @@ const savedNoOp = sceneTest(
       await cluster.runFor(ALONE_MS);
       await finish(cluster);
     }
+    noOpOverAVote(subject);
   },
-);
+});
 
 const lostNoOp = sceneTest(
   {

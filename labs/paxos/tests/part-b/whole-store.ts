@@ -26,7 +26,7 @@ const MISSED = 110;
 const LATE_MS = 2000;
 
 const guide =
-  'First make B62 and B19 pass. If you send a whole store, send the last number and result of each client with it. Its receiver ignores a store that is not ahead of its own, and saves a new one before it says that it has it.';
+  'First make B62 and B19 pass. If you send a whole store, send the last number and result of each client with it. They replace those of its receiver. The receiver ignores a store that is not ahead of its own, and saves a new one before it says that it has it.';
 
 function clusterOf(subject: Subject<ReplicatedLog>): LogCluster {
   return logCluster(subject, { clients: 2, invariants: lawsWith(guide), maxEvents: 1_000_000 });
@@ -63,6 +63,8 @@ const farBehind = labTest<ReplicatedLog>({
     const cluster = clusterOf(subject);
     await getDone(cluster, 'c1', put('x', 'a'));
     const [away = ''] = except(cluster, lastHeardBy(cluster, 'c1'));
+    // The replica has an older number of c1, which the store has to replace.
+    await cluster.runFor(2 * HEARTBEAT_MS);
     cluster.crash(away);
     // c1 misses its answer, and asks again when the replica that was away leads.
     const command = append('z', 'once');
@@ -72,6 +74,10 @@ const farBehind = labTest<ReplicatedLog>({
     for (let at = 0; at < MISSED; at++) await getDone(cluster, 'c2', put('y', at));
     await catchUpTwice(cluster, away);
     await favour(cluster, away, except(cluster, away));
+    // Another replica could answer the copy from its memory of clients.
+    cluster.heal();
+    for (const other of except(cluster, away)) cluster.cutOneWay('c1', other);
+    await runAtMost(cluster, ALONE_MS, () => asked.answered);
     cluster.heal();
     await doneWith(cluster, asked, CATCH_UP_MS);
     await expectResult(cluster, 'c2', get('z'), 'once');
