@@ -97,6 +97,50 @@ test.each<[string, string, Edit[], RegExp, RegExp]>([
     /before any replica had applied it/,
     /only the reply with the number/,
   ],
+  [
+    'B18',
+    'a promise that begins one slot too late',
+    [['log-acceptor.ts', 'slot >= first', 'slot > first']],
+    /It took the lead at #\d+, and passed over that vote/,
+    /^A promise names each vote.*that slot too/,
+  ],
+  [
+    'B81',
+    'a restart that drops the votes below the promise',
+    [['log-acceptor.ts', 'accepted !== undefined', 'accepted?.ballot >= this.promised']],
+    /crashed at #\d+.*since that vote/,
+    /also one of a ballot below your promise/,
+  ],
+  [
+    'A2',
+    'a promise that names a vote with the promised ballot',
+    [
+      [
+        'acceptor.ts',
+        "'Promised', ballot, accepted }",
+        "'Promised', ballot, accepted: accepted && { ...accepted, ballot } }",
+      ],
+    ],
+    /nobody proposed that/,
+    /^Keep the ballot and the value/,
+  ],
+  [
+    'A5',
+    'a proposal that is loaded as the chosen value',
+    [
+      ['proposer.ts', "this.sendAll({ kind: 'Accept'", "save(this.disk, 'value', this.value); $&"],
+      ['proposer.ts', 'onStart(): void {', "$& this.chosen = load(this.disk, 'value') ?? null;"],
+    ],
+    /proposed that value at #\d+, and crashed/,
+    /^A value that you have proposed need not be chosen/,
+  ],
+  [
+    'B68',
+    'half of the replicas for a majority',
+    [['replica.ts', 'majority(this.replicas().length)', 'majority(this.replicas().length - 1)']],
+    /for chosen at #\d+\. That needs 3 of 4 votes/,
+    /^Count the votes of each slot/,
+  ],
 ])('%s names %s', async (id, _, edits, sentence, advice) => {
   const [failure] = await failuresWith('paxos', edits, id);
   expect(failure?.violation.sentence).toMatch(sentence);

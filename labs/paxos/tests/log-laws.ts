@@ -86,7 +86,7 @@ const takesEffectOnce = invariant<ReplicatedLog>(
   },
   {
     advice:
-      'A client sends a command again under its old number. Remember the last number and result of each client, together with the store and also on the disk, and look there before you apply.',
+      'A client sends a command again under its old number, and each number stands for one command of its queue. Remember the last number and result of each client, together with the store and also on the disk, and look there before you apply.',
   },
 );
 

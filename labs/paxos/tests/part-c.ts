@@ -64,7 +64,7 @@ const theyMeet = functionProperty<FlexibleSynod, Quorums>({
   title: 'quorums are safe if each of phase 1 meets each of phase 2',
   reading,
   guide:
-    'Take two quorums that have no acceptor in common. If one is of phase 1 and the other of phase 2, a proposer can miss a value that is chosen. What if both are of the same phase?',
+    'Take two quorums that have no acceptor in common. If one is of phase 1 and the other of phase 2, a proposer can miss a value that is chosen. What if both are of the same phase? Look at every pair that matters, and compare names: sizes do not tell whether two quorums meet.',
   violates: 'quorums of phase 1 and of phase 2 intersect',
   cases: fc.record({
     promises: fc.array(fc.subarray(SIX.slice(0, 4), { minLength: 1 }), {

@@ -7,7 +7,7 @@ import { valueText } from '../vote-count.ts';
 import { crashBetween, mayLackEffects } from './restarts.ts';
 
 /** Whether a replica gets a reply in this event, and turns to several others. A candidate does so at its last promise. */
-function takesOver(cluster: LogCluster, event: number): boolean {
+export function takesOver(cluster: LogCluster, event: number): boolean {
   const [reply] = cluster.delivered((act) => act.event === event);
   const [question] = cluster.delivered((act) => act.event === reply?.sentBy);
   const receivers = new Set(cluster.sent((act) => act.event === event).map(({ to }) => to));

@@ -58,7 +58,11 @@ export const earlyClaim: Explainer<ReplicatedLog> = (cluster, violation) => {
     if (first === undefined || voters.size >= majority(replicas)) continue;
     const [arrival] = cluster.delivered((act) => act.event === at.event);
     const answer = answerWithoutVote(cluster, at, voters, first.event);
-    const isTold = arrival?.from === first.node && first.node !== at.node;
+    // The first voter may be an old leader, which answers the request of the present one.
+    const isAsked = cluster
+      .delivered((act) => act.event === arrival?.sentBy && act.from === at.node)
+      .some(({ message }) => partsAround(message, at.data).length > 0);
+    const isTold = arrival?.from === first.node && first.node !== at.node && !isAsked;
     const took = `${at.node} took ${value} for chosen at #${at.event}`;
     const needs = `That needs ${majority(replicas)} of ${replicas} votes, and it can have known only of ${[...voters].join(' and ')}`;
     if (answer !== undefined && !isTold) {

@@ -101,7 +101,7 @@ function beforePhaseTwo(cluster: LogCluster, asked: Asked): Cause | undefined {
       sentence: `${unsent}. ${call.node} called the others at #${call.event}. At #${last.event} it had replies that make a majority with itself${rivals}`,
       at: last,
       advice:
-        'Count the promises for your ballot, your own too. With a majority you lead: cancel your wait for a leader, and send a heartbeat every HEARTBEAT_MS, at which the others begin their wait anew (step 1). Then ask all replicas to accept each command that you get (step 2).',
+        'Count the promises for your ballot, your own too. Compare with the number of replicas: this.peers has the clients too. With a majority you lead: cancel your wait for a leader, and send a heartbeat every HEARTBEAT_MS, at which the others begin their wait anew (step 1). Then ask all replicas to accept each command that you get (step 2).',
     };
   }
   return undefined;

@@ -2,6 +2,7 @@
 
 import type { Explainer } from '@netsplit/harness';
 import type { Synod } from '../../contract.ts';
+import { crashBetween } from './restarts.ts';
 
 export const answersItsWish: Explainer<Synod> = (cluster, { kind, event }) => {
   const answers = cluster.responses();
@@ -37,6 +38,25 @@ export const answersAnotherValue: Explainer<Synod> = (cluster, { kind, event }) 
     at,
     advice:
       'Answer with the value that you sent in Accept for this ballot. Once Accept is sent, neither a further promise nor a new request may change it.',
+  };
+};
+
+export const answersAnOldProposal: Explainer<Synod> = (cluster, { kind, event = 0 }) => {
+  const at = cluster.responses().find((act) => act.event === event);
+  if (kind !== 'invariant' || at === undefined) return undefined;
+  const { node, response } = at;
+  const crash = crashBetween(cluster, node, 0, event);
+  if (crash === undefined || cluster.delivered((act) => act.event === event).length > 0)
+    return undefined;
+  const proposal = cluster
+    .sent((act) => act.node === node && act.event <= crash.event)
+    .findLast(({ message }) => message.kind === 'Accept' && message.value === response.value);
+  if (proposal === undefined) return undefined;
+  return {
+    sentence: `${node} proposed that value at #${proposal.event}, and crashed at #${crash.event}. It answered at #${event}, when no message arrived`,
+    at,
+    advice:
+      'A value that you have proposed need not be chosen. Save it as chosen only after a majority has sent Accepted for one ballot. Otherwise begin a higher ballot after a restart.',
   };
 };
 

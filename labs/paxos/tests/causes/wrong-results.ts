@@ -92,7 +92,7 @@ export function wrongAnswer(
         sentence: `${effect.node} applied ${name} with the result '${effect.data.result}' at #${effect.event}, and ${answer.node} answered '${answer.response.result}' at #${answer.event}`,
         at: answer,
         advice:
-          'Answer a command, and each copy of it, with the result that it had when it was applied. A client takes only the reply with the number of its present command.',
+          'Answer a command, and each copy of it, with the result that it had when it was applied. Keep that result with the number, also on the disk. A client takes only the reply with the number of its present command.',
       };
     }
     // A read from the leader's store may be right, so it counts only if the test fails at it.

@@ -1,8 +1,15 @@
 // Part A: code that keeps the versions of a value itself, in place of `save` and `load`. Programs in other languages have to.
 
-import { labTest, type LabTest, type Subject } from '@netsplit/harness';
+import {
+  explainedTest,
+  type Explainer,
+  labTest,
+  type LabTest,
+  type Subject,
+} from '@netsplit/harness';
 import type { Synod } from '../../contract.ts';
 import { ROUND_TRIP_MS } from '../../given.ts';
+import { contradictedAnswer } from '../causes/broken-promises.ts';
 import { chosenFor, cutOff, lose, propose, restart, synod, type SynodCluster } from '../synod.ts';
 import { synodLaws } from '../synod-laws.ts';
 import { chosenAfterAClimb } from './silent-refusals.ts';
@@ -20,7 +27,7 @@ const OLD_ONE_STAYS = `${UNLESS_GIVEN} in this scene a crash damages or loses th
 
 const BY_NUMBER = `${UNLESS_GIVEN} a crash may bring back a version whose deletion was not synced. Take the newest one, and compare versions as numbers: as texts, '10' comes before '9'.`;
 
-export const ownVersions: LabTest = labTest<Synod>({
+const newestVersion = labTest<Synod>({
   id: 'A34',
   title: 'after a crash an acceptor goes on from the newest whole version of its memory',
   reading: { work: 'lamport-2001', section: '§2.5' },
@@ -37,6 +44,14 @@ export const ownVersions: LabTest = labTest<Synod>({
     }
   },
 });
+
+/** The scenes also fail an acceptor that uses `save`, and leaves out one call of it. */
+const unsavedAnswer: Explainer<Synod> = (cluster, violation, test) => {
+  const found = contradictedAnswer(cluster, violation, test);
+  return found && { ...found, advice: `${found.advice} ${violation.advice ?? ''}` };
+};
+
+export const ownVersions: LabTest = explainedTest(newestVersion, unsavedAnswer);
 
 function synodWith(subject: Subject<Synod>, advice: string): SynodCluster {
   return synod(subject, { proposers: 3, invariants: synodLaws.map((law) => ({ ...law, advice })) });

@@ -7,12 +7,14 @@ import { impatientFollower, neverLeads } from '../causes/needless-ballots.ts';
 import { oldAnswerCounted } from '../causes/old-answer.ts';
 import { foreignVoteReplaced } from '../causes/replaced-vote.ts';
 import { unnamedNoOp } from '../causes/unnamed-no-op.ts';
+import { unnamedVote } from '../causes/unnamed-vote.ts';
 import { withRareCauses } from './rare-causes.ts';
 
 const CAUSES: Readonly<Record<string, readonly Explainer<ReplicatedLog>[]>> = {
   B4: [impatientFollower],
   B5: [deletedBeforeApplied],
   B17: [deletedBeforeApplied],
+  B18: [unnamedVote],
   B22: [foreignVoteReplaced],
   B26: [oldAnswerCounted],
   B30: [foreignVoteReplaced],

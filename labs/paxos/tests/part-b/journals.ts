@@ -1,9 +1,10 @@
 // Part B: a replica may sync several writes together, and replace its journal with a checkpoint. Its votes have to survive both.
 
-import { labTest, type LabTest, type Subject } from '@netsplit/harness';
+import { explainedTest, labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { ReplicatedLog } from '../../contract.ts';
 import { HEARTBEAT_MS } from '../../given.ts';
+import { unnamedVote } from '../causes/unnamed-vote.ts';
 import {
   ANSWER_WITHIN_MS,
   append,
@@ -157,7 +158,7 @@ async function restartFromACheckpoint(subject: Tested, who: 'old' | 'voter'): Pr
   await cluster.runFor(ALONE_MS);
 }
 
-export const journals: LabTest = labTest<ReplicatedLog>({
+const savedVotes = labTest<ReplicatedLog>({
   id: 'B81',
   title: 'a vote survives a crash right after it has counted, and a crash much later',
   reading: { work: 'lamport-2001', section: '§2.5' },
@@ -172,3 +173,5 @@ export const journals: LabTest = labTest<ReplicatedLog>({
     voteAfterAHeartbeat(subject);
   },
 });
+
+export const journals: LabTest = explainedTest(savedVotes, unnamedVote);

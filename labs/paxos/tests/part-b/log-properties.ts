@@ -67,7 +67,7 @@ const whateverFails = clusterProperty<ReplicatedLog>({
   title: 'clients see one store, whatever fails',
   reading: { work: 'lamport-2001', section: '§3' },
   guide:
-    'The run above is shrunk: each fault that it still has is needed. Begin at the event that the failure names, and ask which ballot that value was accepted in.',
+    'The run above is shrunk: each fault that it still has is needed. Begin at the event that the failure names, and ask which ballot that value was accepted in. If a request waits, first check that its client tries every replica.',
   violates: 'all replicas apply the same sequence of commands',
   scene: scene<ReplicatedLog>({
     nodes: { replica: [1, 5], client: [1, 3] },

@@ -23,7 +23,7 @@ const busyLeader = labTest<ReplicatedLog>({
   title: 'a replica gets the command that it has missed, while new commands keep coming',
   reading: { work: 'lamport-2001', section: '§3' },
   guide:
-    'First make B25 pass. setTimer replaces a running timer of the same name. If each command sets the timer of the heartbeat or of the catching up anew, it never fires in a busy cluster.',
+    'First make B25 pass. Send the missed slots also while newer ones are open: this cluster is never idle. setTimer replaces a running timer of the same name. If each command sets the timer of the heartbeat or of the catching up anew, it never fires in a busy cluster.',
   run: async (subject) => {
     const cluster = logCluster(subject, { invariants: logLaws });
     const first = put('x', 'a');

@@ -1,9 +1,10 @@
 // Part B: the duel of §2.4, between replicas that learn of each other only from refusals.
 
-import { labTest, type LabTest } from '@netsplit/harness';
+import { explainedTest, labTest, type LabTest } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { ReplicatedLog } from '../../contract.ts';
 import { LEADER_TIMEOUT_MAX_MS, ROUND_TRIP_MS } from '../../given.ts';
+import { earlyClaim } from '../causes/early-claim.ts';
 import { appliersOf, getDone, logCluster, type LogCluster, put, told } from '../log-cluster.ts';
 import { logLaws } from '../log-laws.ts';
 import { runAtMost } from '../steering.ts';
@@ -39,7 +40,7 @@ function formRing(cluster: LogCluster): void {
   cluster.cutOneWay('r4', 'r2');
 }
 
-export const rivalCandidates: LabTest = labTest<ReplicatedLog>({
+const inARing = labTest<ReplicatedLog>({
   id: 'B68',
   title: 'two replicas that cannot hear each other do not overtake each other for ever',
   reading: { work: 'lamport-2001', section: '§2.4' },
@@ -74,3 +75,6 @@ export const rivalCandidates: LabTest = labTest<ReplicatedLog>({
     }
   },
 });
+
+/** With four replicas, the scene also fails code that takes half of them for a majority. */
+export const rivalCandidates: LabTest = explainedTest(inARing, earlyClaim);
