@@ -15,6 +15,8 @@ export interface Streams {
   readonly env: Readonly<Record<string, string | undefined>>;
 }
 
+const PROGRESS_EVERY_MS = 60_000;
+
 /**
  * Prints the output of a command. The result goes to stdout: as lines, or with `--json` as one document.
  * Progress and notices go to stderr, so that stdout can be piped.
@@ -31,6 +33,7 @@ export class Terminal {
   readonly #noticed = new Set<string>();
   #answered = false;
   #closed = false;
+  #progressAtMs: number | undefined;
   #broken = false;
 
   constructor(streams: Streams, options: { json?: boolean; colour?: boolean } = {}) {
@@ -93,6 +96,16 @@ export class Terminal {
     this.#clearStatus();
     this.#status = line.slice(0, this.columns - 1);
     this.#write(this.#streams.stderr, this.asideColours.dim(this.#status));
+  }
+
+  /** The same for work that may take an hour. A file or pipe gets a line each minute. */
+  progress(line: string): void {
+    if (this.#streams.stderr.isTTY === true) return this.status(line);
+    const nowMs = performance.now();
+    this.#progressAtMs ??= nowMs;
+    if (this.json || nowMs - this.#progressAtMs < PROGRESS_EVERY_MS) return;
+    this.#progressAtMs = nowMs;
+    this.aside(line);
   }
 
   clearStatus(): void {

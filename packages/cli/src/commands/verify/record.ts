@@ -21,7 +21,7 @@ export async function recordAll(
   const { listMutants, recordFailures } = await import('@netsplit/harness');
   const done: { lab: string; recorded: readonly string[]; uncaught: readonly Uncaught[] }[] = [];
   for (const lab of labs) {
-    terminal.status(`${lab.name}: looking for changes`);
+    terminal.progress(`${lab.name}: looking for changes`);
     const tests = await loadTests(lab);
     const unknown = again.find((id) => !tests.some((test) => test.id === id));
     if (unknown !== undefined) throw new InputError(`${lab.name} has no test "${unknown}".`);
@@ -30,7 +30,7 @@ export async function recordAll(
       tests,
       again,
       onMutant: (name, index, count) =>
-        terminal.status(`${lab.name}: ${index + 1} of ${count}, ${name}`),
+        terminal.progress(`${lab.name}: ${index + 1} of ${count}, ${name}`),
       share: async function* (due) {
         const data: RecordData = { labDir: lab.dir, due };
         const runPiece = await prepare(data);
