@@ -84,8 +84,8 @@ function watchWaiting(
       if (message.kind === 'RequestVote' || isOfALeader(message)) mayReset(act);
       if (message.kind !== 'RequestVoteReply' || !message.voteGranted || message.preVote) return;
       mayReset(act);
-      // A server that repeats its vote for the same candidate need not reset its timer.
-      if (server.voted.has(term)) return;
+      // A server that repeats its vote for the same candidate need not reset its timer. A candidate may send itself its own vote.
+      if (server.voted.has(term) || to === node) return;
       server.voted.add(term);
       server.heard = { atMs, event, what: `voted for ${to} in term ${term}` };
     }

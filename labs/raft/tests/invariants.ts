@@ -122,7 +122,7 @@ export const electedByAMajority = invariant<Raft>(
         votes.set(election, (votes.get(election) ?? new Set()).add(act.from));
       } else if (act.kind === 'output' && act.output === 'elected') {
         const { term } = act.data;
-        const voters = [act.node, ...(votes.get(`${act.node} in ${term}`) ?? [])];
+        const voters = [...new Set([act.node, ...(votes.get(`${act.node} in ${term}`) ?? [])])];
         if (voters.length >= needed) return;
         report(
           `${act.node} became leader of term ${term} with the votes of ${voters.join(' and ')}, ` +

@@ -131,8 +131,9 @@ const manyAtOnce = labTest<Raft>({
     );
     cluster.expect(
       wrong === undefined,
-      `the answers are ${results.join(', ')}: each shows its own letter, after those that came before it`,
+      `x was 'a', and ${letters.length} commands appended a letter each. Each answer must be the whole value of x after its command, but the answers are ${results.join(', ')}`,
       wrong,
+      'Answer each request with the result that perform(…) returns for its entry. Keep the waiting request of each index: one acknowledgement may commit several entries.',
     );
     await agreeOn(cluster, append('x', 'u'));
   },

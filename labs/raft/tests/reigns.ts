@@ -7,6 +7,7 @@ import { notCrowned } from './causes/election-causes.ts';
 import { agreeOn, LEADER_WITHIN_MS } from './cluster-scenes.ts';
 import { put } from './commands.ts';
 import { cutOff, except, type RaftCluster, serversOf } from './raft-cluster.ts';
+import { stopClock } from './stopped-clocks.ts';
 
 /**
  * The voters stand for election, too, and each vote for one of them sets the chosen server's timer anew. Without
@@ -33,8 +34,14 @@ export async function crown(
   connect(cluster, leader, voters);
   const before = Chronicle.of(cluster).latestReign?.term ?? 0;
   const sinceMs = cluster.nowMs;
+  const stopped = new Set<NodeId>();
+  const repeaters = watchRepeatedVotes(cluster, leader);
   await cluster.runUntil(
     () => {
+      for (const rival of repeaters()) {
+        if (!stopped.has(rival)) stopClock(cluster, rival);
+        stopped.add(rival);
+      }
       const reign = Chronicle.of(cluster).latestReign;
       return reign !== undefined && reign.leader === leader && reign.term > before;
     },
@@ -44,6 +51,28 @@ export async function crown(
       cause: () => notCrowned(cluster, leader, sinceMs),
     },
   );
+  for (const rival of stopped) cluster.resume(rival);
+}
+
+/**
+ * A candidate may repeat its request until its election ends. Each repeated vote sets the voter's timer anew, so the voter never
+ * stands. Returns a function that lists the candidates that have got a vote again since its last call.
+ */
+function watchRepeatedVotes(cluster: RaftCluster, voter: NodeId): () => readonly NodeId[] {
+  const terms = new Set<number>();
+  let seen = cluster.acts.length;
+  return () => {
+    const candidates: NodeId[] = [];
+    for (; seen < cluster.acts.length; seen++) {
+      const act = cluster.acts[seen];
+      if (act?.kind !== 'sent' || act.node !== voter) continue;
+      const { message, to } = act;
+      if (message.kind !== 'RequestVoteReply' || !message.voteGranted || message.preVote) continue;
+      if (terms.has(message.term)) candidates.push(to);
+      terms.add(message.term);
+    }
+    return candidates;
+  };
 }
 
 /** Lets a leader commit, and another one replace it. Returns the first leader, which has not crashed and has kept its fields. */

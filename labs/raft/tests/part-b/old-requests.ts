@@ -5,6 +5,7 @@ import { agreeOn } from '../cluster-scenes.ts';
 import { put } from '../commands.ts';
 import { except, type RaftCluster } from '../raft-cluster.ts';
 import { connect, crown } from '../reigns.ts';
+import { stopClock } from '../stopped-clocks.ts';
 
 /** Long enough for three elections and some split votes. */
 const REQUESTS_TAKE_MS = 10 * ELECTION_TIMEOUT_MAX_MS;
@@ -17,12 +18,15 @@ export async function deliverAnOldRequest(cluster: RaftCluster): Promise<void> {
   cluster.inject({ kind: 'rule', atMs: cluster.nowMs, ...slow, byMs: REQUESTS_TAKE_MS });
   await cluster.runFor(2 * HEARTBEAT_MS);
   const arrivedMs = cluster.nowMs + REQUESTS_TAKE_MS + HEARTBEAT_MS;
+  // With a later term, the follower would depose the leader when it comes back.
+  stopClock(cluster, follower);
   await crown(cluster, next, voters);
   connect(cluster, next, [leader, ...voters]);
   await agreeOn(cluster, put('x', 'second'), { by: [leader, next, ...voters] });
   await crown(cluster, leader, voters);
   const by = [leader, follower, ...voters];
   connect(cluster, leader, [follower, ...voters]);
+  cluster.resume(follower);
   await agreeOn(cluster, put('x', 'third'), { by });
   await cluster.runFor(Math.max(1, arrivedMs - cluster.nowMs));
   await agreeOn(cluster, put('x', 'the end'), { by });

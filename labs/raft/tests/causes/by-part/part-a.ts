@@ -22,5 +22,6 @@ export const explainedA = withCauses(
   },
   { of: ['A3'], causes: [inABareStall(asAddedCause(unusedMajority)), inABareStall(idleFollower)] },
   { of: ['A4'], causes: [abandonedFollower] },
+  { of: ['A8'], causes: [wrongTimeouts] },
   { of: ['A9', 'A13', 'A14'], causes: [leaderWithoutTimer] },
 );

@@ -12,6 +12,7 @@ import { firstMisstep, stepBeforeStop } from '../explained.ts';
 import { electionAtTheStart } from '../hasty-restarts.ts';
 import { incompleteStore } from '../incomplete-stores.ts';
 import { misplacedRecord, misplacedWrite } from '../journal-steps.ts';
+import { loneCandidate } from '../lone-candidates.ts';
 import { appliedBeforeSync, lifeWithoutSync } from '../missing-syncs.ts';
 import { restartWithoutTimer } from '../missing-timers.ts';
 import { bareStall } from '../random-restarts.ts';
@@ -42,7 +43,8 @@ export const explainedC = {
       causes: [asCause(unreadableJournal), asCause(unsavedCommand), electionAtTheStart],
     },
     { of: ['C10'], causes: [appliedBeforeSync] },
-    { of: ['C10'], causes: [inABareStall(restartWithoutTimer)] },
+    { of: ['C4', 'C10'], causes: [inABareStall(restartWithoutTimer)] },
+    { of: ['C10'], causes: [inABareStall(loneCandidate)] },
   ),
   ownVote: explained([anOwnVoteSurvives], outdatedVotes).map(withCrashesBeforeSyncs),
   twoCrashes: explained([twoCrashes], lifeWithoutSync),
