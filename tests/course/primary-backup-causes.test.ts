@@ -120,6 +120,30 @@ test.each<[string, string, Edit, RegExp]>([
     ['register-client.ts', 'latest.version.number + 1', 'this.number'],
     /s\d got '\d+' at #\d+.*higher number than it has heard of/,
   ],
+  [
+    'B37',
+    'a client that also takes the answer to the command before',
+    ['client.ts', 'message.number === this.number', 'message.number >= this.number - 1'],
+    /the result of the read before it.*only an answer with that number/,
+  ],
+  [
+    'B37',
+    'numbers of commands that start over',
+    ['client.ts', 'this.number += 1;', 'this.number = (this.number + 1) % 256;'],
+    /the same write \d+ times before.*a counter that starts over/,
+  ],
+  [
+    'D21',
+    'numbers of questions that start over',
+    ['register-client.ts', 'this.number += 1;', 'this.number = (this.number + 1) % 16;'],
+    /a read 256 commands earlier/,
+  ],
+  [
+    'B54',
+    'a search for a backup that ends early',
+    ['view-service.ts', 'of this.heard)', 'of [...this.heard].slice(0, 5))'],
+    /Still alive and idle: s\d.*however many dead ones come first/,
+  ],
 ])('%s explains %s', async (id, _mistake, edit, said) => {
   const subject = await editedReference('primary-backup', [edit]);
   const chosen = (await testsOf('primary-backup')).find((one) => one.id === id);

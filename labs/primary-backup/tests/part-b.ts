@@ -196,8 +196,8 @@ const onceAcrossAFailOver = labTest<PrimaryBackup>({
   title: 'a command whose answer was lost with the primary takes effect once',
   reading: { work: 'lee-2015', section: 'completion record durability' },
   guide:
-    'The client cannot know whether its command was done, and sends it again with the same number, now to the new primary. What was answered is part of the state: the backup must ' +
-    'have it from the copy, and add to it with each command.',
+    'Compare the attempts of the client: a command keeps its number, also when it goes to a new primary. If it does, look at the last answer to each client. That is part of the state: the backup must ' +
+    'have it from the copy, and note each forwarded command under the name of its client.',
   run: async (subject) => {
     const cluster = service(subject, { servers: 3, clients: 1, invariants });
     await settleAs(cluster, 's1', 's2');

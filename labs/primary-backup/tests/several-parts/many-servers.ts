@@ -1,15 +1,17 @@
 // Parts B to D: no node may count on a certain number of servers.
 
 import { explained, labTest } from '@netsplit/harness';
+import type { NodeId } from '@netsplit/simulator';
 import type { PrimaryBackup } from '../../contract.ts';
-import { PING_EVERY_MS } from '../../given.ts';
+import { PING_EVERY_MS, VIEW_SERVICE } from '../../given.ts';
 import { chainRules } from '../chain-rules.ts';
 import { chainOf } from '../chain.ts';
 import { done, expectValue, put } from '../clients.ts';
 import { leaveTimeToCopy } from '../copy.ts';
+import { MANY_EVENTS } from '../long-runs.ts';
 import { invariants } from '../part-b.ts';
 import { reachOnly, registers } from '../part-d.ts';
-import { service, settleAs } from '../service.ts';
+import { latestView, NEXT_VIEW_WITHIN_MS, service, type Service, settleAs } from '../service.ts';
 import { storeOfB, storeOfC, storeOfD } from '../stores.ts';
 import { wrongServer } from '../causes/wrong-server.ts';
 
@@ -19,19 +21,46 @@ const SERVERS = 11;
 /** A chain grows by one server at a time, so a longer one costs many events. */
 const IN_A_CHAIN = 6;
 
+/** The backup crashes again and again, until each idle server has had that part. s11 is down already. */
+async function useUpTheIdle(cluster: Service): Promise<void> {
+  const idle = new Set(cluster.nodesOf('server').slice(0, -2));
+  const backup = (): NodeId => latestView(cluster)?.data.backup ?? '';
+  while (idle.size > 0) {
+    await cluster.runUntil(() => idle.has(backup()), {
+      withinMs: NEXT_VIEW_WITHIN_MS,
+      what: `${VIEW_SERVICE} makes an idle server the backup of s10`,
+      cause: () => ({
+        sentence: `${SERVERS - 1 - idle.size} of ${SERVERS} servers have crashed, one after the other. Still alive and idle: ${[...idle].join(', ')}`,
+        at: latestView(cluster),
+        advice:
+          'The search for a backup has to look at every server that has pinged, however many dead ones come first. The next view also waits until a ping of the primary names the present one.',
+      }),
+    });
+    idle.delete(backup());
+    cluster.crash(backup());
+  }
+}
+
 const lastServers = labTest<PrimaryBackup>({
   id: 'B54',
-  title: 'the last two of eleven servers serve as primary and backup',
+  title:
+    'the last two of eleven servers serve as primary and backup, and each other one is backup in turn',
   reading: storeOfB.reading,
   guide:
     'A cluster may have any number of servers. Take their names from the pings and the view, and not from a list of your own.',
   run: async (subject) => {
-    const cluster = service(subject, { servers: SERVERS, clients: 1, invariants });
+    const cluster = service(subject, {
+      servers: SERVERS,
+      clients: 1,
+      invariants,
+      maxEvents: MANY_EVENTS,
+    });
     await settleAs(cluster, 's11', 's10');
     await leaveTimeToCopy(cluster);
     await done(cluster, 'c1', put('x', 'a'));
     cluster.crash('s11');
     await expectValue(cluster, 'c1', 'x', 'a', 's10 was the backup when c1 wrote it');
+    await useUpTheIdle(cluster);
   },
 });
 
