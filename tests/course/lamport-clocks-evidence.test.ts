@@ -133,6 +133,56 @@ test.each<readonly [id: string, says: string, edits: readonly Edit[]]>([
     'its answer is no list',
     [withMethod('process.ts', 'respond(id, stamps) { super.respond(id, { stamps }); }')],
   ],
+  ['D1', "'id' is no process", [['vector-process.ts', '[this.id]: entry', 'id: entry']]],
+  [
+    'D1',
+    'The message of #5 carries ⟨p1 1, p2 0, p3 0⟩',
+    [
+      [
+        'vector-process.ts',
+        '{ vector: this.vector, what',
+        '{ vector: { p1: this.vector.p1 - 1 }, what',
+      ],
+    ],
+  ],
+  ['D1', 'merge returns a new vector', [['vector-process.ts', 'this.vector = merge(', 'merge(']]],
+  [
+    'D1',
+    'not in that of the sender',
+    [
+      [
+        'vector-process.ts',
+        "this.tick('receive');",
+        "this.vector[_from]++; this.output('stamped', { event: 'receive', vector: this.vector });",
+      ],
+    ],
+  ],
+  [
+    'D3',
+    'is the wrong way round',
+    [['vector-process.ts', 'request.a, request.b', 'request.b, request.a']],
+  ],
+  [
+    'D4',
+    'Only b names p3',
+    [
+      [
+        'vector-clock.ts',
+        'const isWithin',
+        'b = Object.fromEntries(Object.entries(b).filter(([name]) => name in a)); const isWithin',
+      ],
+    ],
+  ],
+  [
+    'D5',
+    "got a message of its own, and that event has no output 'stamped'",
+    [['vector-process.ts', '// The pasts', 'if (_from === this.id) return; //']],
+  ],
+  [
+    'F2',
+    'and no event in its past has this l',
+    [['hybrid-process.ts', '=== 0 ? 0', "=== 0 ? Number(event === 'receive')"]],
+  ],
 ])('%s says: %s', async (id, says, edits) => {
   const [failure] = await failuresWith(LAB, edits, id);
   expect(failure?.text.replaceAll(/\s+/g, ' ')).toContain(says);

@@ -46,10 +46,18 @@ const FIRST_ATTEMPT_PUT_OFF: readonly Edit[] = [
   ],
 ];
 
+const pauseOf = (roundTrips: number): Edit => [
+  'endpoint.ts',
+  '2 * ROUND_TRIP_MS',
+  `${roundTrips} * ROUND_TRIP_MS`,
+];
+const NO_RESTART: Edit = ['endpoint.ts', 'else this.setTimer(to, RESEND_AFTER_MS);', ''];
+
 type Row = readonly [id: string, text: string, edits: readonly Edit[]];
 
 test.each<Row>([
   ['B4', 'the longest pause, and one text in each retry', SLOW_RETRIES],
+  ['B5', 'the longest pause, on a link that stays busy', SLOW_RETRIES],
   ['D7', 'a process that relays each broadcast', [RELAYS]],
   ['D12', 'broadcasts in batches', [delayed('causal-process.ts', 'transmit', ONCE)]],
   ['G5 G6 G9 G11', 'money and markers in batches', [delayed('branch.ts', 'transmit', ONCE)]],
@@ -86,6 +94,18 @@ test.each<Row>([
     [['endpoint.ts', '=== 1) this.setTimer(to,', "=== 1) this.setTimer('resend',"]],
   ],
   ['B2', 'The link was idle before', [['endpoint.ts', 'waiting.length === 1', 'number === 1']]],
+  ['B5', 'confirms the oldest text that waits, begin the timer again', [pauseOf(5), NO_RESTART]],
+  [
+    'B2',
+    'Keep each text in the list once',
+    [
+      [
+        'endpoint.ts',
+        'onTimer(to: TimerName): void {',
+        'onTimer(to) { this.waitingFor(to).push(...this.waitingFor(to).slice(0, 1));',
+      ],
+    ],
+  ],
   [
     'C3',
     "It left when its timer 'other' fired",

@@ -14,14 +14,8 @@ const KINDS_OF_EVENT =
   "In output('stamped', …), `event` is 'act' for the request 'act', 'send' for the request 'tell', and 'receive' in onMessage.";
 const DEEDS = { act: 'acted', send: 'sent a message', receive: 'received a message' };
 
-/**
- * Expects exactly one output for each act, each sending and each receipt.
- * @param values what the clock gives to events, for the sentence
- */
-export function expectEveryEventStamped<P extends Clocks>(
-  cluster: Cluster<P>,
-  values: 'times' | 'vectors' = 'times',
-): void {
+/** Expects exactly one output for each act, each sending and each receipt. */
+export function expectEveryEventStamped<P extends Clocks>(cluster: Cluster<P>): void {
   const acts = cluster.acts as readonly Act<Clocks>[];
   const outputs = new Map<number, string[]>();
   const stamped = cluster.outputs('stamped') as readonly OutputAct<Clocks, 'stamped'>[];
@@ -34,10 +28,12 @@ export function expectEveryEventStamped<P extends Clocks>(
     const told = outputs.get(act.event) ?? [];
     const isToItself =
       act.kind === 'requested' && act.request.kind === 'tell' && act.request.to === act.node;
-    const did = `${act.node} ${isToItself ? 'was asked to tell itself something' : DEEDS[kind]}`;
+    const isFromItself = act.kind === 'delivered' && act.from === act.node;
+    const deed = isFromItself ? 'got a message of its own' : DEEDS[kind];
+    const did = `${act.node} ${isToItself ? 'was asked to tell itself something' : deed}`;
     cluster.expect(
       told.length === 1,
-      `${did} and gave ${told.length} ${values} to it: output('stamped', …) once in each event`,
+      `${did}, and that event has ${told.length === 0 ? 'no output' : `${told.length} outputs`} 'stamped': each event has one`,
       act.event,
       isToItself && told.length === 0 ? A_MESSAGE_TO_ITSELF : ONE_STAMP_EACH,
     );

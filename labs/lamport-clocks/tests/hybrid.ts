@@ -54,7 +54,7 @@ export function expectHybridTimes(cluster: Cluster<HybridClocks>): void {
     const alike = past.filter((other) => other.data.l === l).length + (l === 0 ? 1 : 0);
     cluster.expect(
       c <= alike,
-      `${stampText(event)} has c = ${c}, and only ${alike} of the events in its past have this l: c counts those for which l stood still`,
+      `${stampText(event)} has c = ${c}, and ${alike === 0 ? 'no event in its past has' : `only ${alike} of the events in its past ${alike === 1 ? 'has' : 'have'}`} this l: c counts those for which l stood still`,
       event,
       ruleOfC(event),
     );

@@ -16,11 +16,16 @@ export function expectTimes(
   const stamped = cluster.outputs('stamped').filter((act) => act.node === node);
   if (stamped.length !== times.length) blameMissingEvent(cluster, node);
   const wrong = times.findIndex((time, index) => stamped[index]?.data.time !== time);
-  const told = stamped.map(({ data }) => data.time).join(', ') || 'none';
+  const told = stamped.map(({ data }) => data.time);
   cluster.expect(
     wrong === -1 && stamped.length === times.length,
-    `the events of ${node} were given the times ${told}, and by the rules they have ${times.join(', ')}: ${because}`,
+    `${node} gave its events ${timesText(told)}, and the rules give ${timesText(times)}: ${because}`,
     stamped[wrong],
     advice,
   );
+}
+
+function timesText(times: readonly number[]): string {
+  if (times.length === 0) return 'no time';
+  return `${times.length === 1 ? 'the time' : 'the times'} ${times.join(', ')}`;
 }

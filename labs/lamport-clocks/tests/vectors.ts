@@ -3,7 +3,7 @@
 import type { Cluster, Operation, OutputAct } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { VectorClocks } from '../contract.ts';
-import type { Relation, Vector } from '../given.ts';
+import type { Relation, Vector, VectorMessage } from '../given.ts';
 import { blameMissingEvent } from './causes/missing-event.ts';
 
 export type VectorStamped = OutputAct<VectorClocks, 'stamped'>;
@@ -41,11 +41,12 @@ export function expectVectorsTellCausality(cluster: Cluster<VectorClocks>): void
       if (other !== event && !cluster.happenedBefore(other.event, event.event)) continue;
       past[other.node] = (past[other.node] ?? 0) + 1;
     }
+    if (vectorText(past, cluster.nodes) === vectorText(event.data.vector, cluster.nodes)) continue;
     cluster.expect(
-      vectorText(past, cluster.nodes) === vectorText(event.data.vector, cluster.nodes),
+      false,
       `${eventText(event, cluster)} should have the vector ${vectorText(past, cluster.nodes)}: so many events of each process are in its past, itself included`,
       event,
-      adviceFor(event, past),
+      adviceFor(cluster, event, past),
     );
   }
 }
@@ -82,20 +83,62 @@ export function expectVectors(
     `the events of ${node} were given the vectors ${told}, and by the rules they have ` +
       `${vectors.map(text).join(' ')}: ${because}`,
     stamped[wrong],
-    advice ?? adviceFor(stamped[wrong], vectors[wrong]),
+    advice ?? adviceFor(cluster, stamped[wrong], vectors[wrong]),
   );
 }
 
 /** The rule for the entry that is wrong. Undefined if an event is missing, or one too many. */
-function adviceFor(told?: VectorStamped, right?: Vector): string | undefined {
+function adviceFor(
+  cluster: Cluster<VectorClocks>,
+  told?: VectorStamped,
+  right?: Vector,
+): string | undefined {
   if (told === undefined || right === undefined) return undefined;
   const { event, vector } = told.data;
-  if (related({ ...vector, [told.node]: 0 }, { ...right, [told.node]: 0 }) === 'equal') {
+  const others = (one: Vector): Vector => ({ ...one, [told.node]: 0 });
+  if (related(others(vector), others(right)) === 'equal') {
     return "The process's own entry is wrong. Add 1 to it once in each act, sending and receipt, store the new vector, and then output it. A missing entry is 0.";
   }
-  return event === 'receive'
-    ? "The entry of another process is wrong. The message carries the whole vector of its sending, after that event is counted. For every name in either vector, the receiver takes the greater number, not only for the sender's name. Merge first. Then count the receipt, which keeps all other entries, and output."
-    : "The entry of another process is wrong. An act or a sending changes only the process's own entry. Store the merged vector at each receipt.";
+  const stranger = Object.keys(others(vector)).find((name) => !cluster.nodes.includes(name));
+  if (stranger !== undefined) {
+    return `'${stranger}' is no process. Each entry has the name of a process, and your own is this.id. In an object, such a name needs brackets: { ...vector, [this.id]: count }.`;
+  }
+  if (event !== 'receive') {
+    return "The entry of another process is wrong. An act or a sending changes only the process's own entry. Store the merged vector at each receipt.";
+  }
+  return (
+    whyWrongAtAReceipt(cluster, told, right) ??
+    "The entry of another process is wrong. The message carries the whole vector of its sending, after that event is counted. For every name in either vector, the receiver takes the greater number, not only for the sender's name. Merge first. Then count the receipt, which keeps all other entries, and output."
+  );
+}
+
+/** Tells a wrong message from a receipt that is counted for the sender, and from a message that is ignored. */
+function whyWrongAtAReceipt(
+  cluster: Cluster<VectorClocks>,
+  { event, node, data }: VectorStamped,
+  right: Vector,
+): string | undefined {
+  // A wrong output may lack its vector.
+  const vector = { ...data.vector };
+  const [receipt] = cluster.delivered((act) => act.event === event);
+  const stamped = cluster.outputs('stamped');
+  const sending = stamped.find((act) => act.event === receipt?.sentBy);
+  if (receipt === undefined || sending === undefined) return undefined;
+  const text = (one?: Vector): string => vectorText(one, cluster.nodes);
+  // Code that ignores the types may send a message of another shape.
+  const carried = (receipt.message as Partial<VectorMessage> | null)?.vector;
+  if (carried !== undefined && text(carried) !== text(sending.data.vector)) {
+    return `The message of #${sending.event} carries ${text(carried)}, and its sending has ${text(sending.data.vector)}. Count the sending first, and then send the whole vector.`;
+  }
+  const before =
+    stamped.findLast((act) => act.node === node && act.event < event)?.data.vector ?? {};
+  const own = (one: Vector): number => one[node] ?? 0;
+  const { from } = receipt;
+  if (own(vector) === own(before) && (vector[from] ?? 0) === (right[from] ?? 0) + 1) {
+    return 'A receipt is an event of the receiver. Count it in the entry of this.id, not in that of the sender.';
+  }
+  if (text({ ...vector, [node]: 0 }) !== text({ ...before, [node]: 0 })) return undefined;
+  return 'The receipt has taken nothing from the message. Merge first, and store the result: merge returns a new vector. It has the greater number for every name in either vector, and a missing entry is 0. Then count the receipt, and output.';
 }
 
 /** Asks a process how events with these vectors are related. */

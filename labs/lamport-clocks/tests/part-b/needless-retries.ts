@@ -18,6 +18,8 @@ interface Traffic {
 
 /** Leaves half of a round trip to a receiver that collects its acknowledgements. */
 const DELAY_MS = ROUND_TRIP_MS / 4;
+/** Longer than the longest first pause, so a text that is never confirmed is sent again. */
+const REST_MS = 30 * ROUND_TRIP_MS;
 const NUMBERS = Array.from({ length: 12 }, (_, index) => index + 1);
 const TRAFFIC: readonly Traffic[] = [
   {
@@ -57,7 +59,7 @@ export async function expectNoRetryOnBusyLinks(subject: Subject<FifoLinks>): Pro
       // A sender that answers each text with retries floods the network, so this check cannot wait for the end.
       expectNoRetry(cluster, traffic);
     }
-    await cluster.runFor(10 * ROUND_TRIP_MS);
+    await cluster.runFor(REST_MS);
     expectNoRetry(cluster, traffic);
   }
 }

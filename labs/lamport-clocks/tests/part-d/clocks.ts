@@ -1,5 +1,6 @@
 import { clusterProperty, labTest, linkFaults, oneWayCuts, partitions } from '@netsplit/harness';
 import { requests, scene, type Cluster, type LabTest, type Need } from '@netsplit/harness';
+import type { Operation } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import fc from 'fast-check';
 import type { LamportClocks, VectorClocks, VectorRequest } from '../../contract.ts';
@@ -44,7 +45,7 @@ const eachEventIsCounted = labTest<VectorClocks>({
       [{ p1: 2, p2: 1 }],
       'it received what p1 had sent as its second event',
     );
-    expectEveryEventStamped(cluster, 'vectors');
+    expectEveryEventStamped(cluster);
   },
 });
 
@@ -81,7 +82,7 @@ const vectorsAreMerged = labTest<VectorClocks>({
     overtaken.request('p1', tell('p2', 'slow'), { atMs: 20 });
     overtaken.request('p1', tell('p2', 'fast'), { atMs: 30 });
     await overtaken.runFor(100);
-    expectEveryEventStamped(overtaken, 'vectors');
+    expectEveryEventStamped(overtaken);
     expectVectors(
       overtaken,
       'p1',
@@ -149,7 +150,7 @@ const theExercise = labTest<VectorClocks>({
         answers[at]?.response === relation,
         `by their vectors, the relation of ${a} to ${b} is '${relation}', and A answers '${answers[at]?.response}'`,
         answers[at],
-        RELATING,
+        adviceOnRelating(pairs, answers, at),
       );
     }
   },
@@ -193,6 +194,7 @@ const vectorsAreCompared = labTest<VectorClocks>({
         answers[at]?.response === related(a, b),
         `the relation of ${vectorText(a, Object.keys(a))} to ${vectorText(b, Object.keys(b))} is '${related(a, b)}', and p1 answers '${answers[at]?.response}'`,
         answers[at],
+        adviceOnRelating(pairs, answers, at),
       );
     }
     cluster.request('p1', act('after the questions'));
@@ -268,7 +270,7 @@ const vectorsTellCausality = clusterProperty<VectorClocks>({
   check: async (cluster) => {
     await cluster.runFor(1000);
     expectEveryTellSent(cluster);
-    expectEveryEventStamped(cluster, 'vectors');
+    expectEveryEventStamped(cluster);
     expectVectorsTellCausality(cluster);
     const some = cluster.outputs('stamped').slice(0, 8);
     const pairs = some.flatMap((one) => some.map((other) => [one, other] as const));
@@ -290,6 +292,29 @@ const vectorsTellCausality = clusterProperty<VectorClocks>({
   },
   needs: [aPartitionCutAMessageOff, twoEventsWereConcurrent, causalityCameThroughAThird],
 });
+
+/** Puts the mistake that fits a wrong answer before the whole rule. */
+function adviceOnRelating(
+  pairs: readonly (readonly [Vector, Vector])[],
+  answers: readonly Operation<VectorClocks>[],
+  at: number,
+): string {
+  if (pairs.every(([a, b], index) => answers[index]?.response === related(b, a))) {
+    return `Every 'before' and 'after' is the wrong way round. The answer says how a stands to b: ${RELATING}`;
+  }
+  const [a, b] = pairs[at] ?? [{}, {}];
+  const answer = answers[at]?.response;
+  for (const [one, other, name] of [
+    [a, b, 'a'],
+    [b, a, 'b'],
+  ] as const) {
+    const lone = Object.keys(one).filter((process) => !(process in other));
+    const rest = Object.fromEntries(Object.entries(one).filter(([process]) => process in other));
+    if (lone.length === 0 || answer !== (one === a ? related(rest, b) : related(a, rest))) continue;
+    return `Only ${name} names ${lone.join(' and ')}, and the answer fits a comparison that skips what only one vector names. ${RELATING}`;
+  }
+  return RELATING;
+}
 
 /** Without messages, all vectors are right and show nothing. */
 function expectEveryTellSent(cluster: Cluster<VectorClocks>): void {
