@@ -5,7 +5,6 @@ import {
   type Cluster,
   clusterProperty,
   functionProperty,
-  invariant,
   labTest,
   type LabTest,
   requests,
@@ -18,6 +17,7 @@ import fc from 'fast-check';
 import type { FlexibleSynod } from '../contract.ts';
 import { type Quorums, ROUND_TRIP_MS } from '../given.ts';
 import { endLoss } from './end-of-loss.ts';
+import { invariants } from './part-c/laws.ts';
 
 type Flexible = Cluster<FlexibleSynod>;
 type Asked = ReturnType<Flexible['request']>;
@@ -113,60 +113,6 @@ function strangersIn({ promises, acceptances }: Quorums): NodeId[][] | undefined
   return undefined;
 }
 
-const oneValue = invariant<FlexibleSynod>(
-  'only a single value is chosen',
-  (report) => {
-    let first: { readonly node: NodeId; readonly value: string } | undefined;
-    return (act) => {
-      if (act.kind !== 'responded') return;
-      const { value } = act.response;
-      first ??= { node: act.node, value };
-      if (first.value === value) return;
-      report(
-        `${first.node} answered that '${first.value}' is chosen, and ${act.node} that '${value}' is`,
-      );
-    };
-  },
-  {
-    advice:
-      'A quorum of phase 1 and one of phase 2 always have an acceptor in common. Did the proposer wait for all acceptors of a quorum of phase 1, and take the value of the highest ballot that they named?',
-  },
-);
-
-const chosenByAQuorum = invariant<FlexibleSynod>(
-  'a value is chosen when all acceptors of a quorum of phase 2 have accepted it in one ballot',
-  (report, cluster) => {
-    const voters = cluster.nodesOf('acceptor');
-    const accepted = new Map<string, Set<NodeId>>();
-    return (act) => {
-      if (act.kind === 'sent' && act.message.kind === 'Accepted' && voters.includes(act.node)) {
-        const proposal = JSON.stringify([act.message.value, act.message.ballot]);
-        accepted.set(proposal, (accepted.get(proposal) ?? new Set()).add(act.node));
-      }
-      if (act.kind !== 'responded') return;
-      const { value } = act.response;
-      const quorums = cluster.operations[0]?.request.quorums.acceptances ?? [];
-      const by = [...accepted].filter(([proposal]) =>
-        proposal.startsWith(`[${JSON.stringify(value)},`),
-      );
-      const isChosen = by.some(([, acceptors]) =>
-        quorums.some((quorum) => quorum.every((acceptor) => acceptors.has(acceptor))),
-      );
-      if (isChosen) return;
-      const names = by.map(([, acceptors]) => [...acceptors].join(' and '));
-      report(
-        `${act.node} answered that '${value}' is chosen, and it was accepted by ${names.join(', and in another ballot by ') || 'nobody'}: no quorum of phase 2 is among them`,
-      );
-    };
-  },
-  {
-    advice:
-      'Count who has accepted in this one ballot. The value is chosen when all acceptors of one of the quorums for phase 2 are among them: a number of acceptors says nothing here.',
-  },
-);
-
-const invariants = [oneValue, chosenByAQuorum];
-
 /** Six acceptors and two proposers. */
 function six(subject: Subject<FlexibleSynod>): Flexible {
   const nodes = Object.fromEntries([
@@ -228,6 +174,31 @@ const twoAreEnough = labTest<FlexibleSynod>({
   },
 });
 
+/** a4 accepts the value of `first`, and then that of `second`. The next ballots of `first` reach only a1, the other half of a4's column. */
+async function oldAcceptance(
+  subject: Subject<FlexibleSynod>,
+  first: NodeId,
+  second: NodeId,
+): Promise<void> {
+  const cluster = six(subject);
+  const drop = { kind: 'rule', atMs: 0, verdict: 'drop' } as const;
+  for (const to of SIX) {
+    if (to !== 'a4') cluster.inject({ ...drop, message: 'Accept', from: first, to });
+  }
+  cluster.inject({ ...drop, message: 'Prepare', from: second, to: 'a4' });
+  propose(cluster, first, 'red', GRID);
+  await cluster.runUntil(
+    () => cluster.delivered(({ message }) => message.kind === 'Accepted').length > 0,
+    { withinMs: CHOSEN_WITHIN_MS, what: `a4 accepts the proposal of ${first}` },
+  );
+  await cluster.runFor(1);
+  const atMs = cluster.nowMs;
+  cluster.inject({ kind: 'pause', node: first, atMs, forMs: CHOSEN_WITHIN_MS });
+  cutOff(cluster, first, 'a1');
+  await chosenFor(cluster, propose(cluster, second, 'blue', GRID), 'the row a4 a5 a6 can accept');
+  await cluster.runFor(atMs + CHOSEN_WITHIN_MS + 1000 - cluster.nowMs);
+}
+
 const namesDecide = labTest<FlexibleSynod>({
   id: 'C3',
   title: 'in a grid, a column promises and a row accepts; four others are not enough',
@@ -254,6 +225,9 @@ const namesDecide = labTest<FlexibleSynod>({
     cluster.heal();
     const found = await chosenFor(cluster, late, 'it reaches all acceptors again');
     cluster.expect(found === 'red', `'red' was chosen, and p2 answered '${found}'`, late);
+    // The code decides which proposer has the lower ballots.
+    await oldAcceptance(subject, 'p1', 'p2');
+    await oldAcceptance(subject, 'p2', 'p1');
   },
 });
 

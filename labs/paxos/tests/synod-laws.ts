@@ -186,38 +186,52 @@ function told(proposal: Proposal | null): string {
 }
 
 /** P2b: "if a proposal with value v is chosen, then every higher-numbered proposal issued by any proposer has value v". */
+export const P2B = 'if a value is chosen, every higher-numbered proposal has that value';
+
+/**
+ * Reports a proposal that breaks P2b.
+ * @param quorum names the acceptors that choose a value, for the sentence
+ */
+export function watchChosenValue(
+  report: (sentence: string) => void,
+  quorum: string,
+  isQuorum: (acceptors: ReadonlySet<NodeId>) => boolean,
+): (act: Act<Synod>) => void {
+  const accepted = new Map<Ballot, Set<NodeId>>();
+  const issued = new Map<Ballot, { readonly node: NodeId; readonly value: string }>();
+  let chosen: Proposal | undefined;
+  const check = (): void => {
+    if (chosen === undefined) return;
+    for (const [ballot, { node, value }] of issued) {
+      if (ballot <= chosen.ballot || value === chosen.value) continue;
+      report(
+        `'${chosen.value}' was accepted by ${quorum} in ballot ${chosen.ballot}, and ${node} proposed '${value}' in ballot ${ballot}`,
+      );
+      return;
+    }
+  };
+  return (act: Act<Synod>) => {
+    if (act.kind === 'sent' && act.message.kind === 'Accept') {
+      const { node, message } = act;
+      if (issued.has(message.ballot)) return;
+      issued.set(message.ballot, { node, value: message.value });
+      check();
+    } else if (isAcceptance(act)) {
+      const { ballot, value } = act.message;
+      const by = (accepted.get(ballot) ?? new Set()).add(act.node);
+      accepted.set(ballot, by);
+      if (!isQuorum(by) || (chosen !== undefined && chosen.ballot <= ballot)) return;
+      chosen = { ballot, value };
+      check();
+    }
+  };
+}
+
 const theChosenValueStays = invariant<Synod>(
-  'if a value is chosen, every higher-numbered proposal has that value',
+  P2B,
   (report, cluster) => {
     const needed = majority(acceptorsOf(cluster.nodes).length);
-    const accepted = new Map<Ballot, Set<NodeId>>();
-    const issued = new Map<Ballot, { readonly node: NodeId; readonly value: string }>();
-    let chosen: Proposal | undefined;
-    const check = (): void => {
-      if (chosen === undefined) return;
-      for (const [ballot, { node, value }] of issued) {
-        if (ballot <= chosen.ballot || value === chosen.value) continue;
-        report(
-          `'${chosen.value}' was accepted by a majority in ballot ${chosen.ballot}, and ${node} proposed '${value}' in ballot ${ballot}`,
-        );
-        return;
-      }
-    };
-    return (act) => {
-      if (act.kind === 'sent' && act.message.kind === 'Accept') {
-        const { node, message } = act;
-        if (issued.has(message.ballot)) return;
-        issued.set(message.ballot, { node, value: message.value });
-        check();
-      } else if (isAcceptance(act)) {
-        const { ballot, value } = act.message;
-        const by = (accepted.get(ballot) ?? new Set()).add(act.node);
-        accepted.set(ballot, by);
-        if (by.size < needed || (chosen !== undefined && chosen.ballot <= ballot)) return;
-        chosen = { ballot, value };
-        check();
-      }
-    };
+    return watchChosenValue(report, 'a majority', ({ size }) => size >= needed);
   },
   {
     advice:

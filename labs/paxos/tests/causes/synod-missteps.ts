@@ -110,7 +110,7 @@ function wrongProposal(cluster: SynodCluster, act: SentAct<Synod>): Misstep | un
   if (!quorum.isAmong([...promises.keys()])) {
     return {
       sentence: `${sent}. It had promises for that ballot from ${[...promises.keys()].join(', ') || 'nobody'}, and needs ${quorum.needs}`,
-      advice: `Send Accept when ${quorum.name} has promised this very ballot. Keep their names, ignore promises for other ballots, and forget the old ones when a ballot begins.`,
+      advice: `Send Accept when ${quorum.name} has promised this very ballot. Keep their names, ignore promises for other ballots, and forget the promises and acceptances of the last ballot when a new one begins.`,
     };
   }
   const named = [...promises.values()];
