@@ -16,25 +16,26 @@ function isAcceptance(
 }
 
 /** §2.1: "only a single value is chosen", and a process never learns that a value has been chosen unless it has been. */
-const oneValue = invariant<Synod>(
-  'only a single value is chosen',
-  (report) => {
-    let first: { readonly node: NodeId; readonly value: string } | undefined;
-    return (act) => {
-      if (act.kind !== 'responded') return;
-      const { value } = act.response;
-      first ??= { node: act.node, value };
-      if (first.value === value) return;
-      report(
-        `${first.node} answered that '${first.value}' is chosen, and ${act.node} that '${value}' is`,
-      );
-    };
-  },
-  {
-    advice:
-      'Two proposals with different values were accepted by majorities. Take the later one: which promises did its proposer have, and which accepted value did they name?',
-  },
-);
+export const ONE_VALUE = 'only a single value is chosen';
+
+/** Reports two answers with different values. */
+export function watchAnswers(report: (sentence: string) => void): (act: Act<Synod>) => void {
+  let first: { readonly node: NodeId; readonly value: string } | undefined;
+  return (act) => {
+    if (act.kind !== 'responded') return;
+    const { value } = act.response;
+    first ??= { node: act.node, value };
+    if (first.value === value) return;
+    report(
+      `${first.node} answered that '${first.value}' is chosen, and ${act.node} that '${value}' is`,
+    );
+  };
+}
+
+const oneValue = invariant<Synod>(ONE_VALUE, watchAnswers, {
+  advice:
+    'Two proposals with different values were accepted by majorities. Take the later one: which promises did its proposer have, and which accepted value did they name?',
+});
 
 /** §2.1: "only a value that has been proposed may be chosen". */
 const onlyWhatWasProposed = invariant<Synod>(

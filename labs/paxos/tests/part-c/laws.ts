@@ -3,27 +3,12 @@
 import { invariant } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { FlexibleSynod } from '../../contract.ts';
-import { P2B, watchChosenValue } from '../synod-laws.ts';
+import { ONE_VALUE, P2B, watchAnswers, watchChosenValue } from '../synod-laws.ts';
 
-const oneValue = invariant<FlexibleSynod>(
-  'only a single value is chosen',
-  (report) => {
-    let first: { readonly node: NodeId; readonly value: string } | undefined;
-    return (act) => {
-      if (act.kind !== 'responded') return;
-      const { value } = act.response;
-      first ??= { node: act.node, value };
-      if (first.value === value) return;
-      report(
-        `${first.node} answered that '${first.value}' is chosen, and ${act.node} that '${value}' is`,
-      );
-    };
-  },
-  {
-    advice:
-      'A quorum of phase 1 and one of phase 2 always have an acceptor in common. Did the proposer wait for all acceptors of a quorum of phase 1, and take the value of the highest ballot that they named?',
-  },
-);
+const oneValue = invariant<FlexibleSynod>(ONE_VALUE, watchAnswers, {
+  advice:
+    'A quorum of phase 1 and one of phase 2 always have an acceptor in common. Did the proposer wait for all acceptors of a quorum of phase 1, and take the value of the highest ballot that they named?',
+});
 
 const chosenByAQuorum = invariant<FlexibleSynod>(
   'a value is chosen when all acceptors of a quorum of phase 2 have accepted it in one ballot',
