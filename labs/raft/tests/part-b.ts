@@ -18,6 +18,7 @@ import {
 import { append, put, told } from './commands.ts';
 import { expectFewRefusals } from './part-b/few-refusals.ts';
 import { figure7 } from './part-b/figure-7.ts';
+import { inheritedEntriesKeepTheirTerms } from './part-b/inherited-terms.ts';
 import { safetyInvariants } from './invariants.ts';
 import { logProperties } from './part-b/log-properties.ts';
 import { littleWaste } from './part-b/waste.ts';
@@ -147,7 +148,9 @@ const uncommittedEntriesGo = labTest<Raft>({
     'An entry with the same index and another term than the leader sends is deleted, with all that follow it. It was not ' +
     'committed, or the leader would have it.',
   run: async (subject) => {
-    const cluster = raftCluster(subject, { invariants });
+    const cluster = raftCluster(subject, {
+      invariants: [...invariants, inheritedEntriesKeepTheirTerms],
+    });
     const old = await agreeOn(cluster, put('x', 1));
     cutOff(cluster, old);
     const lost = [2, 3, 4].map((value) => put('x', `lost ${value}`));

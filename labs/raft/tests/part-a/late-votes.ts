@@ -9,6 +9,7 @@ import { electionInvariants } from '../invariants.ts';
 import { lose } from '../next-message.ts';
 import { cutOff, except, raftCluster, type RaftCluster } from '../raft-cluster.ts';
 import { stopClock, untilItStands } from '../stopped-clocks.ts';
+import { trickleOldVotes } from './trickling-votes.ts';
 
 const VOTERS = ['s2', 's3'] as const;
 
@@ -54,6 +55,7 @@ export const lateVotes = labTest<Raft>({
     await oneVoteInEachElection(
       raftCluster(subject, { servers: 5, invariants: electionInvariants }),
     );
+    await trickleOldVotes(raftCluster(subject, { servers: 7, invariants: electionInvariants }));
   },
 });
 

@@ -8,6 +8,7 @@ import { safetyInvariants } from '../invariants.ts';
 import { holdLink } from '../next-message.ts';
 import { except, raftCluster, type RaftCluster } from '../raft-cluster.ts';
 import { stopClock, untilItStands } from '../stopped-clocks.ts';
+import { restartDuringAnElection } from './restarted-election.ts';
 
 export const anOwnVoteSurvives = labTest<Raft>({
   id: 'C15',
@@ -43,6 +44,9 @@ export const anOwnVoteSurvives = labTest<Raft>({
         raftCluster(subject, { seed: seed + round, network, invariants: safetyInvariants }),
       );
     }
+    await restartDuringAnElection(
+      raftCluster(subject, { servers: 5, invariants: safetyInvariants }),
+    );
   },
 });
 
