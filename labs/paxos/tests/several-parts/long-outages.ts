@@ -1,6 +1,6 @@
 // Parts A, B and E: a node is alone for so long that hundreds of its ballots fail.
 
-import { labTest, type LabTest } from '@netsplit/harness';
+import { type Act, labTest, type LabTest } from '@netsplit/harness';
 import type { ReplicatedLog, Synod } from '../../contract.ts';
 import { LEADER_TIMEOUT_MAX_MS } from '../../given.ts';
 import {
@@ -15,7 +15,7 @@ import {
   restart,
 } from '../log-cluster.ts';
 import { logLaws } from '../log-laws.ts';
-import { connectOnly, runAtMost } from '../steering.ts';
+import { ALONE_MS, connectOnly, runAtMost } from '../steering.ts';
 import { chosenFor, propose, restart as restartInSynod, synod } from '../synod.ts';
 import { synodLaws } from '../synod-laws.ts';
 import { COORDINATED, turnCluster } from '../turn-laws.ts';
@@ -71,12 +71,13 @@ async function expectRecovery(
   asked: Asked,
   outage: string,
   advice: string,
+  evidence: Asked | Act<ReplicatedLog> = asked,
 ): Promise<void> {
   await runAtMost(cluster, RECOVERY_MS, () => asked.answered);
   cluster.expect(
     asked.answered,
     `${outage}. Now c1 has reached a majority for ${RECOVERY_MS} ms, and has not answered`,
-    asked,
+    evidence,
     advice,
   );
 }
@@ -100,6 +101,26 @@ async function expectAnotherBallot(cluster: LogCluster): Promise<void> {
     cluster.request('c1', put('x', 'a')),
     'each replica was alone for 40 seconds, and then r1 crashed',
     'A replica without a leader begins another ballot after each time-out. Draw it between LEADER_TIMEOUT_MIN_MS and LEADER_TIMEOUT_MAX_MS, however many ballots have failed.',
+  );
+}
+
+/** Each of r1, r3 and r5 gets the promise of one other replica, which then crashes. */
+async function expectABallotAfterOnePromise(cluster: LogCluster): Promise<void> {
+  const voters = ['r2', 'r4'];
+  // A voter that began a ballot would make its candidate wait anew.
+  for (const node of voters) cluster.inject({ kind: 'clock', atMs: 0, node, frozen: true });
+  for (const candidate of except(cluster, ...voters)) {
+    connectOnly(cluster, candidate, candidate === 'r3' ? 'r4' : 'r2');
+    await cluster.runFor(ALONE_MS);
+  }
+  for (const voter of voters) cluster.crash(voter);
+  cluster.heal();
+  await expectRecovery(
+    cluster,
+    cluster.request('c1', put('x', 'a')),
+    'r1, r3 and r5 each reached only one other replica, which then crashed',
+    'A candidate keeps its timer until a majority has promised. The other promises may never come, and then it has to ask again or begin another ballot.',
+    cluster.delivered(({ from, node }) => from === 'r2' && node === 'r5').at(-1),
   );
 }
 
@@ -141,6 +162,7 @@ export const lonelyCandidate: LabTest = labTest<ReplicatedLog>({
     await getDone(cluster, 'c1', put('x', 'a'));
     await expectNoLoneAnswer(logCluster(subject, { invariants: [], maxEvents: 400_000 }));
     await expectAnotherBallot(logCluster(subject, { invariants: logLaws, maxEvents: 400_000 }));
+    await expectABallotAfterOnePromise(logCluster(subject, { replicas: 5, invariants: logLaws }));
   },
 });
 
