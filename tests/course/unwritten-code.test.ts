@@ -36,7 +36,7 @@ test.each([
   [
     'sharded-store B1 shard-server.ts',
     '}: ShardData): void {',
-    /If g1 has come to configuration 1, it has to say so/,
+    /In onEntry, output 'serves' for each shard/,
   ],
   ['paxos B1 replica.ts', 'waitForLeader(): void {', /none has asked for promises/],
   ['paxos B4 replica.ts', '}: Request, result: string): void {', /until it asked again at #/],

@@ -9,12 +9,15 @@ import { typed } from './in-process.ts';
 
 let dir: string;
 
-beforeAll(async () => {
-  dir = mkdtempSync(join(tmpdir(), 'netsplit-rosters-'));
-  await writeGradedRound(join(dir, 'graded'), 'autumn');
-  await writeGradedRound(join(dir, 'graded'), 'mended');
-}, 120_000);
-afterAll(() => rmSync(dir, { recursive: true, force: true }));
+/** Each test file calls this itself: files share this module, so its own hooks would run only for the first. */
+export function useGradedClass(): void {
+  beforeAll(async () => {
+    dir = mkdtempSync(join(tmpdir(), 'netsplit-rosters-'));
+    await writeGradedRound(join(dir, 'graded'), 'autumn');
+    await writeGradedRound(join(dir, 'graded'), 'mended');
+  }, 120_000);
+  afterAll(() => rmSync(dir, { recursive: true, force: true }));
+}
 
 const HEAD = 'student,name,login,github,group';
 export const ALICE = 's1002,Alice Liddell,aliddell,alice';

@@ -2,8 +2,10 @@
 
 import { openClass } from '@netsplit/grader';
 import { expect, test } from 'vitest';
-import { classWith } from './changing-roster.ts';
+import { classWith, useGradedClass } from './changing-roster.ts';
 import { writeGradedRound } from './graded-class.ts';
+
+useGradedClass();
 
 const NUMBERED = 'student,name,email,github';
 const [ALICE_AT, BOB_AT] = ['Alice Liddell,a@u.example,alice', 'Bob Marsh,b@u.example,bob'];

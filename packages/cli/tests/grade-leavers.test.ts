@@ -1,7 +1,9 @@
 // A student leaves the class. Anonymous reports must hide that student, and `forget` must leave no name.
 
 import { expect, test } from 'vitest';
-import { ALICE, BOB, CEM, classOf } from './changing-roster.ts';
+import { ALICE, BOB, CEM, classOf, useGradedClass } from './changing-roster.ts';
+
+useGradedClass();
 
 test('anonymous reports hide the id and login of students who have left, in each round', async () => {
   const { roster, gradeIn, read } = await classOf('hidden', ALICE, BOB, CEM);

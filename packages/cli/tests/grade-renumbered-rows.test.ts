@@ -1,7 +1,9 @@
 // Files, answers and times may name a student by an id that the roster gives to another student later.
 
 import { expect, test } from 'vitest';
-import { classWith } from './changing-roster.ts';
+import { classWith, useGradedClass } from './changing-roster.ts';
+
+useGradedClass();
 
 const HEAD = 'student,name,email,github';
 const [ALICE, BOB] = ['Alice Liddell,a@u.example,', 'Bob Marsh,b@u.example,'];
