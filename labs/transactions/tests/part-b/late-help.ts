@@ -13,6 +13,7 @@ import {
   work,
 } from '../commit-rules.ts';
 import { answered, type Run, WITHIN_MS } from '../run.ts';
+import { asksAfterARestart } from './restarted-voters.ts';
 import { doubtsAgain, doubtsMeanwhile, doubtsTwice } from './two-doubts.ts';
 
 const spec = { nodes: TWO_PHASE, invariants: twoPhaseRules, network: { delayMs: 5 } };
@@ -93,5 +94,6 @@ export const lateHelp = labTest<Transactions>({
       await doubtsMeanwhile(subject.cluster(spec), doubtMs);
     // The first question comes after PATIENCE_MS, or up to twice as late.
     for (const workAtMs of [400, 800]) await asksBeforeTheVote(subject.cluster(spec), workAtMs);
+    for (const without of [undefined, 'p3']) await asksAfterARestart(subject, without);
   },
 });

@@ -1,4 +1,4 @@
-// Part B. A participant with work aborts for an asker, and restarts before it is asked for its vote.
+// Part B. A participant with work aborts for an asker, and restarts before it is asked for its vote. Or it is asked after a restart.
 
 import { labTest } from '@netsplit/harness';
 import type { Transactions } from '../../contract.ts';
@@ -11,10 +11,11 @@ import {
   untilPrepared,
   work,
 } from '../commit-rules.ts';
+import { helpsAfterARestart, staysInDoubtAfterARestart } from './restarted-voters.ts';
 
 export const restartedHelper = labTest<Transactions>({
   id: 'B14',
-  title: 'work that was aborted for an asker stays aborted after a restart',
+  title: 'an abort for an asker outlasts a restart, and a restarted helper goes by its journal',
   reading,
   guide: 'First make B8 and B10 pass.',
   run: async (subject) => {
@@ -44,5 +45,7 @@ export const restartedHelper = labTest<Transactions>({
         'If your journal holds work without a vote, a restart brings that work back. Sync its abort before you output it or tell an asker.',
       );
     }
+    await staysInDoubtAfterARestart(subject);
+    for (const without of [undefined, 'p3']) await helpsAfterARestart(subject, without);
   },
 });

@@ -29,7 +29,7 @@ export async function doubtsTwice(cluster: Run, early: string, late: string): Pr
       sentence: `c1 crashed while p2 was in doubt about both. ${early} has no work for t1, and ${late} none for t2. ${late} was cut off for ${4 * PATIENCE_MS} ms`,
       at: decisionOn('t1') ?? decisionOn('t2') ?? votes().at(-1),
       advice:
-        'A participant asks the others about each transaction that is in doubt. The outcome of one must not stop the questions about another.',
+        'A participant asks the others about each transaction that is in doubt. Each needs its own timer for that, and the outcome of one must not stop the questions about another.',
     }),
   });
 }
