@@ -1,10 +1,10 @@
 // Part D. Something happens between the crash of a writer and the clean-up of its locks.
 
-import { labTest, type LabTest } from '@netsplit/harness';
+import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { Transactions } from '../../contract.ts';
 import { PATIENCE_MS, storeOf } from '../../given.ts';
 import { transact } from '../../scenarios/clusters.ts';
-import { answered, ends, isolate, type Run } from '../run.ts';
+import { answered, type Asked, ends, isolate, type Run } from '../run.ts';
 import { audit, commits } from '../workloads.ts';
 import { meetsALockLate, meetsAShorterStart, meetsTwoWriters } from './left-locks.ts';
 import { scene, untilLocked, untilNextWrite } from './row-changes.ts';
@@ -25,6 +25,57 @@ async function crashAfterCommit(cluster: Run): Promise<void> {
 
 function answers(cluster: Run, client: string, text: string): Promise<void> {
   return answered(cluster, cluster.request(client, transact(text)));
+}
+
+/** The reader at c2 has its snapshot and waits for `late`. Meanwhile both rows get a newer version. */
+async function slowReader(cluster: Run, early: string, late: string): Promise<Asked> {
+  await commits(cluster, 'c3', 'append x, append y');
+  await cluster.runFor(PATIENCE_MS);
+  cluster.cutOneWay('c2', storeOf(late));
+  const reader = cluster.request('c2', transact(`read ${early}, read ${late}`));
+  await cluster.runFor(100);
+  await answers(cluster, 'c3', 'append x, append y');
+  await cluster.runFor(PATIENCE_MS);
+  return reader;
+}
+
+/** If `early` is the primary, the writer finds itself rolled back, and removes its own lock on `late`. */
+async function removesItsOwnLock(
+  subject: Subject<Transactions>,
+  early: string,
+  late: string,
+): Promise<void> {
+  const cluster = scene(
+    subject,
+    `The reader at c2 reached ${late} only after c1 had aborted. A writer that removes its own lock keeps all earlier writes of the row.`,
+  );
+  const reader = await slowReader(cluster, early, late);
+  const writer = await untilLocked(cluster, 'c1', ['x', 'y']);
+  cluster.inject({ kind: 'pause', atMs: cluster.nowMs, node: 'c1' });
+  await answers(cluster, 'c3', `read ${early}`);
+  cluster.resume('c1');
+  await answered(cluster, writer);
+  await cluster.runFor(PATIENCE_MS);
+  cluster.heal();
+  await ends(cluster, reader, 'committed', 'it only reads');
+}
+
+/** If the writer locks y first, it then finds a newer write in `rival`, and removes that lock. */
+async function losesAPrewrite(subject: Subject<Transactions>, rival: string): Promise<void> {
+  const cluster = scene(
+    subject,
+    `The reader at c2 reached y only after c1 and c3 had both tried to write ${rival}. A writer that aborts on a conflict keeps all earlier writes of the rows that it had locked.`,
+  );
+  const reader = await slowReader(cluster, 'x', 'y');
+  const writer = cluster.request('c1', transact(`append y, append ${rival}`));
+  await untilNextWrite(cluster, writer);
+  cluster.inject({ kind: 'pause', atMs: cluster.nowMs, node: 'c1' });
+  await answers(cluster, 'c3', `append ${rival}`);
+  cluster.resume('c1');
+  await answered(cluster, writer);
+  await cluster.runFor(PATIENCE_MS);
+  cluster.heal();
+  await ends(cluster, reader, 'committed', 'it only reads');
 }
 
 export const lateCleanUps: readonly LabTest[] = [
@@ -88,13 +139,7 @@ export const lateCleanUps: readonly LabTest[] = [
             subject,
             `The reader at c2 reached ${late} only after c3 had rolled the locks of c1 ${way}. A clean-up keeps all earlier writes of the row.`,
           );
-          await commits(cluster, 'c3', 'append x, append y');
-          await cluster.runFor(PATIENCE_MS);
-          cluster.cutOneWay('c2', storeOf(late));
-          const reader = cluster.request('c2', transact(`read ${early}, read ${late}`));
-          await cluster.runFor(100);
-          await answers(cluster, 'c3', 'append x, append y');
-          await cluster.runFor(PATIENCE_MS);
+          const reader = await slowReader(cluster, early, late);
           const writer = await untilLocked(cluster, 'c1', ['x', 'y']);
           if (way === 'forward') await untilNextWrite(cluster, writer);
           cluster.crash('c1');
@@ -102,7 +147,9 @@ export const lateCleanUps: readonly LabTest[] = [
           cluster.heal();
           await ends(cluster, reader, 'committed', 'it only reads');
         }
+        await removesItsOwnLock(subject, early, late);
       }
+      for (const rival of ['w', 'z']) await losesAPrewrite(subject, rival);
     },
   }),
 ];

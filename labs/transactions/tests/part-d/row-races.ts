@@ -84,6 +84,29 @@ async function cleanUpWins(subject: Subject<Transactions>, rival: string): Promi
   await audit(cluster, 'c3');
 }
 
+/** The key is the primary of c2. If c1 has left a lock on it, c2 rolls that lock forward first. */
+async function cleanerIsRolledBack(subject: Subject<Transactions>, key: string): Promise<void> {
+  const cluster = scene(
+    subject,
+    `c1 crashed after its commit. c2 cleaned up ${key}, locked it, and was rolled back by c3. A lock that is rolled forward keeps the start timestamp of its owner. With the start of c2, that write looks like the commit of c2.`,
+  );
+  await untilRowChanges(cluster, await untilLocked(cluster, 'c1', KEYS));
+  cluster.crash('c1');
+  const cleaner = cluster.request('c2', transact(`append ${key}`));
+  await untilRowChanges(cluster, cleaner);
+  await untilAct(
+    cluster,
+    cleaner,
+    'asks for a commit timestamp',
+    (act) => act.kind === 'sent' && act.node === 'c2' && act.to === ORACLE,
+  );
+  pause(cluster, 'c2');
+  await answered(cluster, cluster.request('c3', transact(`read ${key}`)));
+  cluster.resume('c2');
+  await answered(cluster, cleaner);
+  await audit(cluster, 'c3');
+}
+
 async function replyIsLost(subject: Subject<Transactions>): Promise<void> {
   const cluster = scene(
     subject,
@@ -203,6 +226,7 @@ export const rowRaces: readonly LabTest[] = [
       for (const key of KEYS) await commitWins(subject, key);
       for (const rival of [BOTH, `${BOTH}, append x, append y`]) await cleanUpWins(subject, rival);
       await replyIsLost(subject);
+      for (const key of KEYS) await cleanerIsRolledBack(subject, key);
     },
   }),
   labTest<Transactions>({
