@@ -15,6 +15,7 @@ const RESTART_AT_MS = SILENCE_MS - 20;
 
 async function slowReplies(
   subject: Subject<Transactions>,
+  slow: string,
   ...faults: readonly Fault[]
 ): Promise<Run> {
   const cluster = subject.cluster({
@@ -22,23 +23,23 @@ async function slowReplies(
     invariants: [sagaOrder],
     network: { delayMs: 2 },
     faults: [
-      { kind: 'link', atMs: 0, from: 's2', to: 'c1', delayMs: SILENCE_MS, forMs: SILENCE_MS },
+      { kind: 'link', atMs: 0, from: slow, to: 'c1', delayMs: SILENCE_MS, forMs: SILENCE_MS },
       // No reply to a new command overtakes the old one.
-      { kind: 'cut', atMs: RESTART_AT_MS, links: [['c1', 's2']], forMs: 200 },
+      { kind: 'cut', atMs: RESTART_AT_MS, links: [['c1', slow]], forMs: 200 },
       ...faults,
     ],
   });
   cluster.request('c1', saga(undefined, ['s1', 's2']));
-  await cluster.runUntil(() => cluster.outputs('performed').length === 2, {
+  await cluster.runUntil(() => cluster.outputs('performed').some(({ node }) => node === slow), {
     withinMs: WITHIN_MS,
-    what: 's1 and s2 perform their steps',
+    what: `${slow} performs its step`,
   });
   await cluster.runFor(2 * SILENCE_MS);
   await cluster.runUntil(() => noneIsHalfDone(cluster), {
     withinMs: WITHIN_MS,
     what: 'the saga ends with all of its steps in effect, or none',
     cause: () => ({
-      sentence: `The replies of s2 took ${SILENCE_MS} ms${lastCrash(cluster, ['c1'])}`,
+      sentence: `The replies of ${slow} took ${SILENCE_MS} ms${lastCrash(cluster, ['c1'])}`,
       at: cluster.acts.findLast(({ kind }) => kind === 'crashed'),
     }),
   });
@@ -48,11 +49,12 @@ async function slowReplies(
 /** No reply to the compensation has arrived, so the report would leave it out. */
 const earlierCompensation: Explainer<Transactions> = (cluster, { sentence }) => {
   const undone = cluster.outputs('compensated').at(0);
-  if (undone === undefined || !sentence.includes("with 'committed'")) return undefined;
+  if (undone === undefined || !/with 'committed'|after the saga had turned back/.test(sentence))
+    return undefined;
   return {
     sentence: `${undone.node} had compensated its step in #${undone.event}${lastCrash(cluster, ['c1'])}`,
     advice:
-      'A saga that has turned back ends as aborted. After a timeout too, sync the turn before you send a compensation, and ignore a late reply to the step.',
+      'A saga that has turned back ends as aborted. After a timeout too, sync the turn before you send a compensation, and ignore a late reply to the step. A restart keeps that direction at every step, also at the first.',
   };
 };
 
@@ -63,14 +65,16 @@ const test = labTest<Transactions>({
   guide:
     'First make E4 and E8 pass. After a timeout too, sync the turn to the journal before you send a compensation.',
   run: async (subject) => {
-    const calm = await slowReplies(subject);
-    const syncsAtMs = calm.acts
-      .filter(({ kind, node }) => kind === 'synced' && node === 'c1')
-      .map(({ atMs }) => atMs)
-      .filter((atMs) => atMs >= PATIENCE_MS && atMs < RESTART_AT_MS);
-    const crashes = crashPoints(calm, ['c1']).filter(({ atMs }) => syncsAtMs.includes(atMs));
-    for (const crash of spread(crashes, 20))
-      await slowReplies(subject, { ...crash, forMs: RESTART_AT_MS - crash.atMs });
+    for (const slow of ['s2', 's1']) {
+      const calm = await slowReplies(subject, slow);
+      const syncsAtMs = calm.acts
+        .filter(({ kind, node }) => kind === 'synced' && node === 'c1')
+        .map(({ atMs }) => atMs)
+        .filter((atMs) => atMs >= PATIENCE_MS && atMs < RESTART_AT_MS);
+      const crashes = crashPoints(calm, ['c1']).filter(({ atMs }) => syncsAtMs.includes(atMs));
+      for (const crash of spread(crashes, 20))
+        await slowReplies(subject, slow, { ...crash, forMs: RESTART_AT_MS - crash.atMs });
+    }
   },
 });
 

@@ -31,14 +31,14 @@ async function allEnd(cluster: Run, sentence: string, advice: string): Promise<v
   });
 }
 
-async function stillGivesUp(cluster: Run): Promise<void> {
+async function stillGivesUp(cluster: Run, silent = 's2'): Promise<void> {
   const stepOf = (service: string) =>
     cluster.outputs('performed').find(({ node }) => node === service);
-  cluster.cutOneWay('s2', 'c1');
+  cluster.cutOneWay(silent, 'c1');
   cluster.request('c1', saga('s1', 's2', 's3'));
-  await cluster.runUntil(() => stepOf('s2') !== undefined, {
+  await cluster.runUntil(() => stepOf(silent) !== undefined, {
     withinMs: WITHIN_MS,
-    what: 's2 performs its step',
+    what: `${silent} performs its step`,
   });
   restart(cluster);
   await cluster.runFor(4 * PATIENCE_MS);
@@ -49,7 +49,7 @@ async function stillGivesUp(cluster: Run): Promise<void> {
   });
   cluster.expect(
     stepOf('s3') === undefined,
-    'c1 went on to the step of s3, although s2 had been silent for four times PATIENCE_MS since the restart of c1',
+    `c1 went on to the step of s3, although ${silent} had been silent for four times PATIENCE_MS since the restart of c1`,
     stepOf('s3'),
     'A crash erases timers. In onStart, set the timeout of the open step again, or turn back at once.',
   );
@@ -169,5 +169,6 @@ export const resumedSaga = labTest<Transactions>({
       timesTheLastStep,
     ])
       await play(subject.cluster(spec));
+    await stillGivesUp(subject.cluster(spec), 's1');
   },
 });
