@@ -526,6 +526,35 @@ const CASES: readonly Case[] = [
     /for the latest one/,
     /ask for the next one by its number/,
   ],
+  [
+    'a read that weakens the lock of an own append',
+    'C1',
+    [
+      'locks.ts',
+      "mode === 'shared' ? this.view(transaction, key) : null);",
+      "$& if (mode === 'shared') this.held = this.held.filter((one) => one === lock || one.transaction !== transaction || one.key !== key);",
+    ],
+    /so there was no conflict/,
+    /the read of x after the append of r\d+: it must not turn the exclusive lock into a shared one/,
+  ],
+  [
+    'the timeout of a step, which ends a compensation',
+    'E2',
+    [
+      'saga.ts',
+      "{ ...progress, command: 'compensate' }",
+      "{ ...progress, at: progress.at - Number(progress.command === 'compensate'), command: 'compensate' }",
+    ],
+    /had no reply to it, and answered on a timer in #\d+/,
+    /^A compensation has no timeout/,
+  ],
+  [
+    'an acknowledgement that also counts for other shards',
+    'G2',
+    ['shard.ts', 'number !== from', 'number > from'],
+    /may still hold a lock/,
+    /An acknowledgement counts only for the keys that it is about/,
+  ],
 ];
 
 test.each(CASES)(
@@ -709,6 +738,27 @@ test('G5 names an answer without the log while older messages reach the server',
   const [failure] = await failuresWith('transactions', edits, 'G5');
   expect(failure?.violation.sentence).toMatch(/heard neither its log nor another server/);
 }, 120_000);
+
+test('B11 names the timer of the work, which outlasts a yes', async () => {
+  const edits: Edit[] = [
+    [
+      'three-phase.ts',
+      'setTimer(transaction, PATIENCE_MS)',
+      "setTimer('!' + transaction, PATIENCE_MS)",
+    ],
+    ['three-phase.ts', 'Number(this.id.slice(1)) * PATIENCE_MS', 'Number(this.id.slice(1)) * 100'],
+    [
+      'three-phase.ts',
+      'const share = this.undecided.get(transaction);\n    if (share === undefined) return;',
+      `const idle = transaction.startsWith('!') ? this.undecided.get(transaction.slice(1)) : undefined;
+       if (idle !== undefined && idle.state !== 'committable') return this.decide(transaction.slice(1), idle, 'aborted');
+       $&`,
+    ],
+  ];
+  const [failure] = await failuresWith('transactions', edits, 'B11');
+  expect(failure?.violation.sentence).toMatch(/had voted yes in #\d+, and aborted on a timer/);
+  expect(failure?.advice).toMatch(/set it when the work came, the yes has to end it/);
+});
 
 test('A8 reaches the deadline of a coordinator that reads its clock', async () => {
   const timeout = 'voting.deadlineMs) return this.decide(transaction, ';

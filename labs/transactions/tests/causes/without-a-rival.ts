@@ -60,6 +60,21 @@ function statementsOfWriter(cluster: Run, sentence: string): string {
   return `. ${DATABASE} got the statements of ${writer.id} in ${events.join(', ')}`;
 }
 
+/** Advice for a transaction of the sentence that reads a key after its own append to it. */
+function onReadAfterAppend({ operations }: Run, sentence: string): string {
+  for (const { id, request } of operations) {
+    if (request.kind !== 'transact' || !mentions(sentence, id)) continue;
+    const { steps } = request;
+    const append = steps.find(
+      ({ kind, key }, at) =>
+        kind === 'append' && steps.slice(at + 1).some((one) => one.key === key),
+    );
+    if (append !== undefined)
+      return ` If your code does both, look at the read of ${keyText(append.key)} after the append of ${id}: it must not turn the exclusive lock into a shared one.`;
+  }
+  return '';
+}
+
 export const missedAlone: Explainer<Transactions> = (cluster, violation, { id }) => {
   if (id !== 'C1' && id !== 'C7') return undefined;
   if (!/^(lost-update|stale read|realtime|G-single|incompatible-order)/.test(violation.sentence))
@@ -67,7 +82,7 @@ export const missedAlone: Explainer<Transactions> = (cluster, violation, { id })
   if (!ranOneByOne(cluster)) return undefined;
   return {
     sentence: `Each transaction had ended before the next one began, so there was no conflict${statementsOfWriter(cluster, violation.sentence)}`,
-    advice: `A commit adds the name of its transaction to the stored list of each key that it appends to. ${id === 'C1' ? 'A read returns that list.' : 'A snapshot includes the last commit before its first statement, and a read takes the latest version in it: look at that comparison.'}`,
+    advice: `A commit adds the name of its transaction to the stored list of each key that it appends to. ${id === 'C1' ? `A read returns that list.${onReadAfterAppend(cluster, violation.sentence)}` : 'A snapshot includes the last commit before its first statement, and a read takes the latest version in it: look at that comparison.'}`,
   };
 };
 

@@ -4,6 +4,7 @@ import { explainedTest, labTest, type Subject } from '@netsplit/harness';
 import type { Fault } from '@netsplit/simulator';
 import type { Transactions } from '../../contract.ts';
 import { nodesOf } from '../../scenarios/clusters.ts';
+import { loneAbort } from '../causes/lone-abort.ts';
 import {
   agreement,
   ATOMIC_COMMITMENT as reading,
@@ -59,6 +60,20 @@ async function overlap(subject: Subject<Transactions>): Promise<void> {
     );
 }
 
+/** The work of t2 comes just before the outcome of t1, and c1 crashes before it is asked to commit t2. */
+async function endsUnaskedWork(subject: Subject<Transactions>): Promise<void> {
+  const calm = subject.cluster(spec);
+  begin(calm);
+  await settle(calm);
+  const cluster = subject.cluster(spec);
+  begin(cluster);
+  await cluster.runFor((calm.outputs('decided')[0]?.atMs ?? 1) - 1);
+  begin(cluster, 't2');
+  await cluster.runFor(2);
+  cluster.crash('c1');
+  await settle(cluster);
+}
+
 const test = labTest<Transactions>({
   id: 'B11',
   title: 'with three phases, up to nine participants end several open transactions',
@@ -105,7 +120,8 @@ const test = labTest<Transactions>({
     await overlap(subject);
     await takesOverTwice(subject);
     await outlivesMany(subject);
+    await endsUnaskedWork(subject);
   },
 });
 
-export const fiveParticipants = explainedTest<Transactions>(test, splitText);
+export const fiveParticipants = explainedTest<Transactions>(test, splitText, loneAbort);

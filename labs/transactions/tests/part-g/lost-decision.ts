@@ -27,7 +27,7 @@ const LOSSES: readonly Loss[] = [
 
 function adviceOn({ to }: Loss): string {
   return to === 'l1'
-    ? 'An append may be lost. Acknowledge a decision only when it has come out of the log, so that the sender repeats it until then.'
+    ? 'An append may be lost. Acknowledge a decision only when it has come out of the log, so that the sender repeats it until then. An acknowledgement counts only for the keys that it is about: keep repeating the decision for all others.'
     : 'Repeat a decision until each group has acknowledged it. A group whose keys were only read needs it too, because it holds their locks.';
 }
 
