@@ -32,7 +32,8 @@ const scenes = labTest<Swim>({
     await outliveASuspicion(subject);
     await ackOfTheNextLife(subject);
     await renameDuringAProbe(subject);
-    await helpInAnotherRhythm(subject);
+    await helpInAnotherRhythm(subject, 100, 200);
+    await helpInAnotherRhythm(subject, 660, 670);
     await crashWhileStarting(subject);
     await loseALaterLife(subject);
   },
@@ -169,11 +170,18 @@ async function renameDuringAProbe(subject: Subject<Swim>): Promise<void> {
   );
 }
 
-/** The periods of a restarted member begin at other moments than those of its proxy. */
-async function helpInAnotherRhythm(subject: Subject<Swim>): Promise<void> {
+/**
+ * The periods of a restarted member begin at other moments than those of its proxy. The request is sent `leadMs` before a period
+ * of the proxy ends. The asker waits for PERIOD_MS − ACK_WITHIN_MS from then on.
+ */
+async function helpInAnotherRhythm(
+  subject: Subject<Swim>,
+  leadMs: number,
+  delayMs: number,
+): Promise<void> {
   const cluster = await amongPuppets(subject, 3);
-  await cluster.runFor(periods(1.4));
-  cluster.inject({ kind: 'link', atMs: cluster.nowMs, from: 'm3', to: 'm1', delayMs: 200 });
+  await cluster.runFor(periods(2) - leadMs - cluster.nowMs);
+  cluster.inject({ kind: 'link', atMs: cluster.nowMs, from: 'm3', to: 'm1', delayMs });
   const asked = await deliver(cluster, {
     kind: 'ping-req',
     from: 'm2#2',
@@ -181,10 +189,10 @@ async function helpInAnotherRhythm(subject: Subject<Swim>): Promise<void> {
     target: 'm3',
     updates: [news('m2#2', 'alive')],
   });
-  await cluster.runFor(250);
+  await cluster.runFor(delayMs + 50);
   cluster.expect(
     sentSince(cluster, asked, 'ack').some((ack) => ack.to === 'm2' && numberOf(ack) === 70),
-    `m2#2 asked m1 to ping m3 (#${asked.event}), just before a period of m1 ended. m3 needs 200 ms to answer, and m1 forwarded no ack`,
+    `m2#2 asked m1 to ping m3 (#${asked.event}), ${leadMs} ms before a period of m1 ended. m3 answered after ${delayMs} ms, when m2#2 was still waiting, and m1 forwarded no ack`,
     cluster.delivered(({ from, event }) => from === 'm3' && event > asked.event)[0] ?? asked,
     "After a restart the asker's periods begin at other moments than yours. Keep each errand for a whole period from its ping-req.",
   );
