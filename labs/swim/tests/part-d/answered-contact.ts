@@ -4,7 +4,7 @@ import type { Subject } from '@netsplit/harness';
 import type { Swim } from '../../contract.ts';
 import { ACK_WITHIN_MS } from '../../given.ts';
 import { periods } from '../group.ts';
-import { amongPuppets, news, nextSent, sentSince, tell } from '../puppets.ts';
+import { amongPuppets, news, nextSent, numberOf, sentSince, tell } from '../puppets.ts';
 
 const FAILED = 'm4';
 /** Less than one of a million correct runs has no contact for so long. */
@@ -19,6 +19,12 @@ export async function askProxiesAfterAContact(subject: Subject<Swim>): Promise<v
     const probe = pings.find(({ to }) => to !== FAILED);
     // Code that contacts at another moment of its period has no probe waiting.
     if (contact === undefined || probe === undefined) continue;
+    cluster.expect(
+      numberOf(contact) !== numberOf(probe),
+      `m1 probed ${probe.to} (#${probe.event}), and contacted the failed ${FAILED} under the same number, ${numberOf(probe)}`,
+      contact,
+      'A contact is a ping like any other. Give it a number of its own, from the count that your probes and errands use.',
+    );
     cluster.cutOneWay(probe.to, 'm1');
     await cluster.runFor(periods(1) - ACK_WITHIN_MS / 2);
     cluster.expect(
