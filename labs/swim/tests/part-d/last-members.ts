@@ -2,7 +2,8 @@ import { labTest, type Subject } from '@netsplit/harness';
 import type { Swim } from '../../contract.ts';
 import { spreadRounds } from '../../given.ts';
 import { untilLeft } from './departure.ts';
-import { periods } from '../group.ts';
+import { names, periods } from '../group.ts';
+import { howOften } from '../how-often.ts';
 import { amongPuppets, carries, news, sentSince, tell } from '../puppets.ts';
 
 export const lastMembers = labTest<Swim>({
@@ -14,6 +15,7 @@ export const lastMembers = labTest<Swim>({
   run: async (subject) => {
     await leaveTogether(subject);
     await leaveASuspect(subject);
+    await leaveWhileDeaf(subject);
     await contactWhileAlone(subject);
   },
 });
@@ -45,6 +47,23 @@ async function leaveASuspect(subject: Subject<Swim>): Promise<void> {
     `m1 suspects m2, the only other member. It answered that it has left after only ${times} messages with that news`,
     leave,
     'A suspect is a member, and may be well. Tell it of your departure, or it will take you for failed.',
+  );
+}
+
+/** A member that tells of its departure only in acks sends nothing here, and may go on waiting. */
+async function leaveWhileDeaf(subject: Subject<Swim>): Promise<void> {
+  const size = 6;
+  const cluster = await amongPuppets(subject, size);
+  for (const node of names(size).slice(1)) cluster.cutOneWay(node, 'm1');
+  const leave = cluster.request('m1', { kind: 'leave' });
+  const mostPeriods = 3 * spreadRounds(size);
+  await cluster.runFor(periods(mostPeriods));
+  const carriers = cluster.sent((act) => carries(act, news('m1', 'left')));
+  cluster.expect(
+    leave.answered || carriers.length < spreadRounds(size),
+    `m1 was asked to leave (${leave.id}), and no message has reached it since. It passed its departure on ${howOften(carriers.length)}, but has not answered after ${mostPeriods} periods`,
+    carriers.at(-1) ?? leave,
+    'Look in each period whether your departure is over, not only when a message arrives. Your pings and ping-reqs pass it on, also if nobody answers them.',
   );
 }
 
