@@ -28,6 +28,7 @@ export const workingLeaver = labTest<Swim>({
   run: async (subject) => {
     await passOnWhileLeaving(subject);
     await pingWhileLeaving(subject);
+    await forwardWhileLeaving(subject);
     await probeWhileLeaving(subject);
     await answerALeaver(subject);
   },
@@ -64,6 +65,22 @@ async function pingWhileLeaving(subject: Subject<Swim>): Promise<void> {
     `m1 was leaving (${leave.id}) when m2 asked it to ping m3. m3 acks every ping, and m1 forwarded no ack`,
     asked,
     'Answer a ping-req as usual until your departure is over. The asker has not heard of it yet, and without your help it may suspect a member that answers.',
+  );
+}
+
+/** The errand is older than the departure. */
+async function forwardWhileLeaving(subject: Subject<Swim>): Promise<void> {
+  const cluster = await amongPuppets(subject, SIZE);
+  cluster.inject({ kind: 'link', atMs: cluster.nowMs, from: 'm3', to: 'm1', delayMs: 100 });
+  const request = { from: 'm2', number: 70, target: 'm3', updates: [] };
+  const asked = await deliver(cluster, { kind: 'ping-req', ...request });
+  const leave = cluster.request('m1', { kind: 'leave' });
+  await cluster.runFor(150);
+  cluster.expect(
+    leave.answered || sentSince(cluster, asked, 'ack').some(({ to }) => to === 'm2'),
+    `m2 asked m1 to ping m3 (#${asked.event}), and then m1 was asked to leave (${leave.id}). m3 acked during the departure, and m1 forwarded no ack`,
+    cluster.delivered(({ from, event }) => from === 'm3' && event > asked.event)[0] ?? asked,
+    'Keep your open errands when a departure begins, and forget them only when it is over. The asker still waits, and without the ack it may suspect a member that answers.',
   );
 }
 
