@@ -24,6 +24,7 @@ export const witnesses = labTest<Swim>({
     await expectRefutationRetired(await amongPuppets(subject, 4, 'lifeguard'));
     await shareTwoAtOnce(subject);
     await shareWithSimilarNames(subject);
+    await shareWithALaterLife(subject);
     await shareLate(subject);
     await shareInAShrunkenGroup(subject);
     await shareAnother(subject, news('m7', 'suspect', 1), 'incarnation');
@@ -149,6 +150,25 @@ async function shareWithSimilarNames(subject: Subject<Swim>): Promise<void> {
       },
     });
   }
+}
+
+/** One witness in its second life is heard three times. */
+async function shareWithALaterLife(subject: Subject<Swim>): Promise<void> {
+  const cluster = await amongPuppets(subject, 7, 'lifeguard');
+  const by = 'm3#2';
+  await tell(cluster, [news(by, 'alive')], by);
+  const since = await tell(cluster, [news('m7', 'suspect')]);
+  for (const from of [by, 'm4', 'm5']) await tell(cluster, [news('m7', 'suspect', 0, by)], from);
+  await expectWait(cluster, {
+    member: 'm7',
+    since,
+    least: waitWith(1, 7),
+    story: `m2 suspects m7, and m1 heard three times that ${by} does, too`,
+    mistake: {
+      lasts: waitWith(3, 7),
+      advice: `That is the wait with three further witnesses, and there is one. Keep and compare a witness in the same form: if you keep ${by} and look for m3, or the other way round, each hearing counts.`,
+    },
+  });
 }
 
 async function shareLate(subject: Subject<Swim>): Promise<void> {
