@@ -16,6 +16,7 @@ import {
   tell,
 } from '../puppets.ts';
 import { waitAfterNacks } from './ack-after-nacks.ts';
+import { hearTheTargetRefute } from './refuting-target.ts';
 
 /** The answer of one proxy. A late one has the number of the probe before. A ping is its own probe of m1. */
 type Answer = 'none' | 'ack' | 'nack' | 'late ack' | 'late nack' | 'ping';
@@ -46,6 +47,7 @@ export const nacks = labTest<Swim>({
     await stayAlone(subject);
     await hearOfTheNextLife(subject);
     await waitAfterNacks(subject);
+    await hearTheTargetRefute(subject);
     await hearOfItsLastLife(subject);
     if (await knowsHello(subject)) await askALaterLife(subject, pace);
   },
