@@ -221,6 +221,37 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
     /'m10' begins with 'm1'/,
     ['believer.ts', 'if (node === this.id)', 'if (update.member.startsWith(this.id))'],
   ],
+  [
+    'a suspicion with the incarnation of the accuser',
+    'C7',
+    /the incarnation that you know of the suspect: not your own/,
+    ['prober.ts', "{ ...known, state: 'suspect',", '$& incarnation: this.incarnation,'],
+  ],
+  [
+    'a proxy that reads acks only while it has a probe',
+    'D14',
+    /m3 acked .*no probe of your own yet/,
+    ['prober.ts', 'if (errand !== undefined) {', 'if (errand !== undefined && this.probe) {'],
+  ],
+  [
+    'a count that begins at 1',
+    'B7',
+    /count (of an update )?begins at 0/,
+    ['believer.ts', '{ update, sent: 0 }', '{ update, sent: 1 }'],
+  ],
+  [
+    'a count for a group without the member itself',
+    'B7',
+    /as in a group of 15, and 16 members are left/,
+    ['believer.ts', '0 : spreadRounds(this.size())', '0 : spreadRounds(this.size() - 1)'],
+  ],
+  [
+    'an update that is counted though it found no room',
+    'B2',
+    /had no room for it \(#\d+\)\. An update that finds no room stays/,
+    ['dissemination.ts', 'if (carried.length === MOST_UPDATES) break;', ''],
+    ['dissemination.ts', 'carried.push(rumour.update);', 'if (carried.length < MOST_UPDATES) $&'],
+  ],
 ];
 
 it.for(MISTAKES)(

@@ -4,7 +4,7 @@ import type { SentAct } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Swim } from '../../contract.ts';
 import { MOST_UPDATES, nodeOf } from '../../given.ts';
-import { FIRST_INCARNATION, type Group } from '../group.ts';
+import { FIRST_INCARNATION, type Group, type Report } from '../group.ts';
 
 const QUEUE =
   'Every change of a belief is news with a count of 0, also a confirmation by your own timer.';
@@ -26,10 +26,9 @@ export function whyLeftOut(
       (one, index, all) => index < all.indexOf(act) && one.message.updates.length === MOST_UPDATES,
     );
   if (full !== undefined) {
-    const isOwn = cluster.delivered(({ event }) => event === learned).length === 0;
     return {
       sentence: `An earlier message had no room for it (#${full.event})`,
-      advice: `${isOwn ? `${QUEUE} ` : ''}An update that finds no room stays in your news with a count of 0. Count only the updates that you send. ${SORT}`,
+      advice: `${mayBeUnqueued(cluster, learned) ? `${QUEUE} ` : ''}An update that finds no room stays in your news with a count of 0. Count only the updates that you send. ${SORT}`,
     };
   }
   if (act.message.updates.length < MOST_UPDATES) {
@@ -53,4 +52,19 @@ export function whyLeftOut(
     sentence: 'Other updates filled the message',
     advice: `${SORT} If you do, check that this update is among your news. ${QUEUE}`,
   };
+}
+
+/** Whether a timer brought the news of this event, and no member has passed on such news of a timer. All members run the same code. */
+function mayBeUnqueued(cluster: Group, learned: number): boolean {
+  const deliveries = new Set(cluster.delivered(() => true).map(({ event }) => event));
+  const findings = cluster.outputs('believes').filter(({ event }) => !deliveries.has(event));
+  const lost = findings.find(({ event }) => event === learned);
+  if (lost === undefined) return false;
+  const isPassedOn = ({ node, event, data }: Report): boolean =>
+    cluster
+      .sent((act) => act.node === node && act.event >= event && act.to !== nodeOf(data.member))
+      .some(({ message }) =>
+        message.updates.some((one) => one.member === data.member && one.state === data.state),
+      );
+  return !findings.some((one) => one.data.state === lost.data.state && isPassedOn(one));
 }

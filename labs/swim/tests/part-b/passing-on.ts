@@ -157,15 +157,30 @@ async function tellMoreThanFits(
   const pings = Math.ceil(failed / MOST_UPDATES) * times;
   for (let ping = 0; ping < pings; ping++) await tell(cluster, [], 'm3');
   const sent = sentSince(cluster, heard);
+  const counts = failures.map(
+    (failure) => sent.filter((act) => act.to !== failure.member && carries(act, failure)).length,
+  );
   for (const failure of failures) {
     const carriers = sent.filter((act) => carries(act, failure));
     cluster.expect(
       carriers.length >= times,
       `m1 had ${failures.length} updates, more than fit into a message. Only ${carriers.length} of its next ${sent.length} messages said that ${failure.member} failed: it should be ${times}`,
       carriers.at(-1) ?? heard,
-      `Forget an update only when spreadRounds(n) = 3⌈log₂(n + 1)⌉ messages have carried it. You are one of the n: here ${size - failed} members are left. An update that finds no room in a message stays, keeps its count, and waits, however many others wait.`,
+      adviceOnCounts(counts, size - failed),
     );
   }
+}
+
+/** If all updates have the same wrong count, then the lack of room is not the cause. */
+function adviceOnCounts(counts: readonly number[], members: number): string {
+  const areAll = (times: number): boolean => counts.every((count) => count === times);
+  if (areAll(spreadRounds(members) - 1)) {
+    return 'Each update was passed on once too few. Its count begins at 0, and grows by 1 with each message that carries it. Forget the update only when the count has reached spreadRounds(n).';
+  }
+  if (areAll(spreadRounds(members - 1))) {
+    return `Each update was passed on as often as in a group of ${members - 1}, and ${members} members are left. You are one of the n in spreadRounds(n).`;
+  }
+  return `Forget an update only when spreadRounds(n) = 3⌈log₂(n + 1)⌉ messages have carried it. You are one of the n: here ${members} members are left. An update that finds no room in a message stays, keeps its count, and waits, however many others wait.`;
 }
 
 /** An update that m1 never believed is no fault of its counts. */

@@ -80,6 +80,15 @@ async function pingAStranger(subject: Subject<Swim>): Promise<void> {
   await cluster.runFor(100);
   await deliver(cluster, { kind: 'welcome', from: 'm2', updates: [news('m2', 'alive')] });
   const { asked, ack } = await askForM3(cluster);
+  const [answer] = cluster.delivered(
+    ({ from, event, message }) => from === 'm3' && event > asked.event && message.kind === 'ack',
+  );
+  cluster.expect(
+    ack !== undefined || answer === undefined,
+    `m1 restarted, and pinged m3 for m2 (#${asked.event}). m3 acked (#${answer?.event}), and m1 forwarded no ack`,
+    answer,
+    'Look each ack up among your errands, whatever else you know. After a restart you may have no probe of your own yet, and no record of the sender.',
+  );
   cluster.expect(
     ack !== undefined,
     `m1 restarted and has not heard of m3. m2 asked it to ping m3 (#${asked.event}), which is up, and m1 forwarded no ack`,
