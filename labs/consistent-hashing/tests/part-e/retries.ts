@@ -5,6 +5,7 @@ import { answered, eventually, foundBy, get, keepersOf, kept } from '../store.ts
 import { EVENTUALLY_MS, expectKept, listed, put, stored, storeOf } from '../store.ts';
 import { askAgainAtAnyAge } from '../old-cluster.ts';
 import { expectOvertakenWriteKept } from '../overtaken-writes.ts';
+import { joinWhileRequestsWait } from './joining-coordinator.ts';
 import { leaveWhileRequestsWait } from './leaving-coordinator.ts';
 
 /** Less than a round trip, and so less than a sensible wait before a retry. */
@@ -90,6 +91,7 @@ export const aRetryAsksTheNewOwner = labTest<ConsistentHashing>({
     );
     await writeWhileTheOwnerLeaves(subject, key);
     await leaveWhileRequestsWait(subject);
+    await joinWhileRequestsWait(subject);
   },
 });
 

@@ -2,6 +2,7 @@ import { labTest } from '@netsplit/harness';
 import type { ConsistentHashing } from '../../contract.ts';
 import { EVENTUALLY_MS, expectKept, stored, storeOf } from '../store.ts';
 import { handOverTwoValues } from './concurrent-values.ts';
+import { leaveWhileWritesArrive } from './busy-leaver.ts';
 import { loseAKeeperThatConfirmed, writeAfterAConfirmation } from './outdated-confirmations.ts';
 import { handOverAReplacedValue, replaceACopyByAHandover } from './replaced-value.ts';
 
@@ -34,6 +35,7 @@ export const keepersChangeDuringAHandover = labTest<ConsistentHashing>({
     await expectKept(store, ['n1'], 3, new Map([['k1', ['one']]]));
     await loseAKeeperThatConfirmed(subject);
     await writeAfterAConfirmation(subject);
+    await leaveWhileWritesArrive(subject);
     await handOverTwoValues(subject);
     await replaceACopyByAHandover(subject);
     await handOverAReplacedValue(subject);

@@ -6,6 +6,7 @@ import type { ConsistentHashing } from '../../contract.ts';
 import { deed } from '../causes/unanswered.ts';
 import { answered, found, get, keepersOf, namesUpTo, oneRing } from '../store.ts';
 import { put, type Store, stored, storeOf } from '../store.ts';
+import { keyWhoseWalk } from '../walks.ts';
 
 const KEYS = Array.from({ length: 100 }, (_, index) => `k${index + 1}`);
 /** Long enough for a keeper to get a question and send its answer. */
@@ -16,6 +17,7 @@ const LATE_MS = 500;
 export async function countNoFormerKeeper(subject: Subject<ConsistentHashing>): Promise<void> {
   await askWhileAKeeperIsDisplaced(subject);
   await askWhileAKeeperLeaves(subject);
+  await hearADisplacedKeeperLate(subject);
   await readAtAFormerKeeper(subject);
 }
 
@@ -37,13 +39,38 @@ async function askWhileAKeeperLeaves(subject: Subject<ConsistentHashing>): Promi
   );
 }
 
-/** n2 is one of two keepers before and after the change. So a quorum of two needs n2, whichever ring it goes by. */
-async function expectToWaitForN2(store: Store, told: string, change: () => void): Promise<void> {
-  const key = store.need(
+/** The answers of n3 reach n1 after n4 has taken the place of n3, which stays a member. */
+async function hearADisplacedKeeperLate(subject: Subject<ConsistentHashing>): Promise<void> {
+  const store = await storeOf(subject, { nodes: 4, members: 3, copies: 2 });
+  const { key } = keyWhoseWalk(store.nodes, (walk) => String(walk.slice(2)) === 'n3,n1');
+  const { nowMs: atMs } = store;
+  store.inject({ kind: 'link', atMs, from: 'n3', to: 'n1', delayMs: LATE_MS, forMs: ASKED_MS });
+  await expectToWaitForN2(
+    store,
+    'n4 joined and took the place of the keeper n3, whose answer came after that',
+    () => store.request('n4', { kind: 'join', copies: 2 }),
+    key,
+  );
+}
+
+function keyWithoutN1(store: Store): string {
+  return store.need(
     KEYS.find((one) => !keepersOf(store.nodes, 2, one).includes('n1')),
     'n2 and n3 keep none of a hundred keys together',
   );
-  store.partition(['n1', 'n3'], ['n2']);
+}
+
+/** n2 is one of two keepers before and after the change. So a quorum of two needs n2, whichever ring it goes by. */
+async function expectToWaitForN2(
+  store: Store,
+  told: string,
+  change: () => void,
+  key = keyWithoutN1(store),
+): Promise<void> {
+  store.partition(
+    store.nodes.filter((node) => node !== 'n2'),
+    ['n2'],
+  );
   const requests = [get(store, 'n1', key, 2), put(store, 'n1', key, 'one', { w: 2 })];
   await store.runFor(ASKED_MS);
   change();

@@ -4,6 +4,7 @@ import { expectVersionsKept } from '../causes/wrong-versions.ts';
 import { COPIES, FIVE, others } from '../five.ts';
 import {
   answered,
+  expectKept,
   firstKeyOf,
   found,
   joinAll,
@@ -55,6 +56,7 @@ export const copiesFollowTheRing = labTest<ConsistentHashing>({
     await writeDuringAHandover(subject);
     await leaveWhileAKeeperIsAway(subject);
     await handOverBesideAValue(subject);
+    await handOverTwoValues(subject);
   },
 });
 
@@ -146,4 +148,27 @@ async function handOverBesideAValue(subject: Subject<ConsistentHashing>): Promis
   store.heal();
   await answered(store, write);
   await expectVersionsKept(store, store.nodes, 1, new Map([[key, ['direct', 'handed']]]));
+}
+
+/** The handover is the only way for either value to reach n1. */
+async function handOverTwoValues(subject: Subject<ConsistentHashing>): Promise<void> {
+  const store = await storeOf(subject, { nodes: 2, copies: 1 });
+  const key = firstKeyOf('n2', store.nodes);
+  const values = ['one', 'two'];
+  for (const value of values) await stored(store, 'n2', key, value);
+  // A member may go on sending a write for a while after its answer.
+  await store.runFor(1000);
+  // A comparison that is under way would fetch both values.
+  store.cutOneWay('n1', 'n2');
+  const leave = store.request('n2', { kind: 'leave' });
+  await store.runFor(20);
+  store.heal();
+  await answered(store, leave);
+  await expectKept(
+    store,
+    ['n1'],
+    1,
+    new Map([[key, values]]),
+    'n2 had two values side by side when it left. A handover sends every version of a key, and the new keeper keeps all of them.',
+  );
 }

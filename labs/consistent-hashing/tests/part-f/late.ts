@@ -6,15 +6,18 @@ import { type Store, stored, storeOf } from '../store.ts';
 const LATE_MS = 200;
 /** Long enough for every keeper to get a question and send its answer. */
 const ASKED_MS = 30;
+/** By then a member has forgotten a request that it has answered. */
+const LONG_AFTER_MS = 2000;
 
 export const aLateAnswerCountsForNoOther = labTest<ConsistentHashing>({
   id: 'F11',
   title: 'a late answer does not count for the next request of the same key',
   reading: { work: 'decandia-2007', section: '4.5 Execution of get () and put () operations' },
   guide:
-    'First make F3 and F4 pass. Give each put and get a number of its own, and let every answer repeat it. Match answers by that number: the key does not say which request an answer belongs to.',
+    'First make F3 and F4 pass. Give each put and get a number that you never use again, and let every answer repeat it. Match answers by that number: the key does not say which request an answer belongs to.',
   run: async (subject) => {
-    await confirmLate(subject);
+    await confirmLate(subject, 0);
+    await confirmLate(subject, LONG_AFTER_MS);
     await answerLate(subject);
     await readWhileAReadWaits(subject);
   },
@@ -71,8 +74,8 @@ async function readWhileAWriteWaits(subject: Subject<ConsistentHashing>): Promis
   );
 }
 
-function delayAnswersOf(store: Store, from: string): void {
-  store.inject({ kind: 'link', atMs: store.nowMs, from, to: 'n1', delayMs: LATE_MS });
+function delayAnswersOf(store: Store, from: string, delayMs = LATE_MS): void {
+  store.inject({ kind: 'link', atMs: store.nowMs, from, to: 'n1', delayMs });
 }
 
 /** Loses every message from or to n1 that is sent from now on. Unlike a partition, it spares those under way. */
@@ -84,12 +87,13 @@ function isolateN1(store: Store): void {
   }
 }
 
-async function confirmLate(subject: Subject<ConsistentHashing>): Promise<void> {
+/** The second write begins `pauseMs` after the first is over. */
+async function confirmLate(subject: Subject<ConsistentHashing>, pauseMs: number): Promise<void> {
   const store = await storeOf(subject, { nodes: 3, copies: 3 });
   const key = firstKeyOf('n1', store.nodes);
-  delayAnswersOf(store, 'n3');
+  delayAnswersOf(store, 'n3', pauseMs + LATE_MS);
   await stored(store, 'n1', key, 'one', { w: 2 });
-  await store.runFor(ASKED_MS);
+  await store.runFor(pauseMs + ASKED_MS);
   isolateN1(store);
   await store.runFor(1);
   const write = put(store, 'n1', key, 'two', { w: 2 });

@@ -3,9 +3,16 @@
 import type { Subject } from '@netsplit/harness';
 import type { ConsistentHashing } from '../../contract.ts';
 import { keyWithWalk } from '../backlog.ts';
-import { type Asked, kept, put, type Store, stored, storeOf } from '../store.ts';
+import { type Asked, found, kept, put, type Store, stored, storeOf } from '../store.ts';
 
 const KEY = keyWithWalk(['n3', 'n2', 'n4', 'n1'], ['n2', 'n3', 'n4', 'n1']);
+
+interface Handover {
+  readonly store: Store;
+  readonly leave: Asked;
+  /** A write with this context replaces the value that is handed over. */
+  readonly context: readonly string[];
+}
 
 export async function loseAKeeperThatConfirmed(subject: Subject<ConsistentHashing>): Promise<void> {
   const { store, leave } = await halfHandedOver(subject);
@@ -21,12 +28,21 @@ export async function loseAKeeperThatConfirmed(subject: Subject<ConsistentHashin
 }
 
 export async function writeAfterAConfirmation(subject: Subject<ConsistentHashing>): Promise<void> {
-  const { store, leave } = await halfHandedOver(subject);
+  await writeToTheLeaver(await halfHandedOver(subject), [], 'the value "two"');
+  const again = await halfHandedOver(subject);
+  await writeToTheLeaver(again, again.context, 'the value "two", which replaced "one"');
+}
+
+async function writeToTheLeaver(
+  { store, leave }: Handover,
+  context: readonly string[],
+  told: string,
+): Promise<void> {
   // n1 does not hear of the leave, so it sends its write to n3.
   const { nowMs: atMs } = store;
   store.inject({ kind: 'rule', atMs, to: 'n1', message: 'gossip', verdict: 'drop', forMs: 200 });
   connectOnly(store, 'n1', 'n3');
-  put(store, 'n1', KEY, 'two');
+  put(store, 'n1', KEY, 'two', { context });
   await store.runFor(200);
   // A former keeper need not take the write.
   if (!(await kept(store, 'n3', KEY)).values.includes('two')) return;
@@ -34,17 +50,16 @@ export async function writeAfterAConfirmation(subject: Subject<ConsistentHashing
   await store.runFor(500);
   store.expect(
     !leave.answered,
-    `n3 was asked to leave, and had to hand ${KEY} to n2 and n4. Then it took the value "two". It has not reached n2 since, and said ${leave.response?.kind}`,
+    `n3 was asked to leave, and had to hand ${KEY} to n2 and n4. Then it took ${told}. It has not reached n2 since, and said ${leave.response?.kind}`,
     leave,
     'A confirmation covers only the versions that were sent. When you take a write during a handover, all keepers have to confirm the key again.',
   );
 }
 
-async function halfHandedOver(
-  subject: Subject<ConsistentHashing>,
-): Promise<{ readonly store: Store; readonly leave: Asked }> {
+async function halfHandedOver(subject: Subject<ConsistentHashing>): Promise<Handover> {
   const store = await storeOf(subject, { nodes: 4, copies: 2 });
   await stored(store, 'n3', KEY, 'one', { w: 2 });
+  const { context } = await found(store, 'n3', KEY, 2);
   connectOnly(store, 'n2', 'n3');
   const leave = store.request('n3', { kind: 'leave' });
   await store.runFor(1000);
@@ -54,7 +69,7 @@ async function halfHandedOver(
     leave,
     'Delete a key when all of its keepers have confirmed it. Answer a leave when you have no key left.',
   );
-  return { store, leave };
+  return { store, leave, context };
 }
 
 /** These nodes reach each other, and every other node is alone. */

@@ -4,7 +4,9 @@ import type { Subject } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { ConsistentHashing } from '../../contract.ts';
 import { keyWithWalk, manyKeysOf } from '../backlog.ts';
-import { answered, expectKept, firstKeyOf, put, type Store, stored, storeOf } from '../store.ts';
+import { expectKeptOrExplain } from '../causes/wrong-look.ts';
+import { answered, expectKept, firstKeyOf, found, listed, put } from '../store.ts';
+import { type Store, stored, storeOf } from '../store.ts';
 import { healWithoutNews } from './withheld-news.ts';
 
 /** Long enough for a timer to send a key or a hint. */
@@ -30,6 +32,30 @@ export async function confirmAnEarlierHint(subject: Subject<ConsistentHashing>):
     1,
     new Map([[key, ['one', 'two']]]),
     'n1 stood in for n2 twice, and messages of n2 from the first time arrived during the second. A confirmation of an earlier hint must not delete a new one: let it name the versions, or a number that you never use again.',
+  );
+}
+
+/** As above, but both writes have the same value. A write that replaces only the first shows whether the second is left. */
+export async function confirmAnEqualValue(subject: Subject<ConsistentHashing>): Promise<void> {
+  const store = await storeOf(subject, { nodes: 2, copies: 1 });
+  const key = firstKeyOf('n2', store.nodes);
+  store.cutOneWay('n1', 'n2');
+  await stored(store, 'n1', key, 'one', { sloppy: true });
+  store.heal();
+  await delayConfirmations(store, 'n2', 'n1');
+  const { context } = await found(store, 'n2', key);
+  store.cutOneWay('n1', 'n2');
+  await stored(store, 'n1', key, 'one', { sloppy: true });
+  await store.runFor(LATE_MS);
+  store.heal();
+  await expectKept(store, store.nodes, 1, new Map([[key, ['one']]]));
+  await stored(store, 'n2', key, 'two', { context });
+  const { values } = await found(store, 'n2', key);
+  store.expect(
+    values.includes('one'),
+    `n1 stood in for n2 in two writes of "one" under ${key}, and n2 confirmed the first hint late. No client has read the second write, but after a write that replaced the first, a read finds ${listed(values)}`,
+    store.operations.at(-1),
+    'Two writes may have the same value. Tell the versions of a hint apart by their names, when you store them and when the keeper confirms them.',
   );
 }
 
@@ -106,13 +132,19 @@ async function expectBothAtN1(
 ): Promise<void> {
   await store.runFor(LATE_MS);
   store.heal();
-  await expectKept(
-    store,
-    members,
-    1,
-    new Map([[key, ['direct', 'hinted']]]),
-    `n2 left, and had to hand "direct" to n1, whose answers came late. Meanwhile ${told}. When you add a hint to a copy that you are handing over, earlier confirmations count no more: send the key again.`,
-  );
+  const values = new Map([[key, ['direct', 'hinted']]]);
+  await expectKeptOrExplain(store, members, 1, values, (seen) => ({
+    ...seen,
+    advice: `n2 left, and had to hand "direct" to n1, whose answers came late. Meanwhile ${told}. ${adviceOnTheHint(store)}`,
+  }));
+}
+
+/** The last look at n2 shows whether the hint is stuck there. */
+function adviceOnTheHint(store: Store): string {
+  const response = store.operations.findLast(({ node }) => node === 'n2')?.response;
+  return response?.kind === 'kept' && response.hints['n3'] !== undefined
+    ? 'n2 still holds the hint for n3. A hint may arrive after its keeper has left, so look for such hints by a timer, and not only in onMembers.'
+    : 'When you add a hint to a copy that you are handing over, earlier confirmations count no more: send the key again.';
 }
 
 async function delayConfirmations(store: Store, from: NodeId, to: NodeId): Promise<void> {

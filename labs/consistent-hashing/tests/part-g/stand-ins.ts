@@ -8,7 +8,8 @@ import { keyWhoseWalk } from '../walks.ts';
 import { replaceACopyByAHint } from './hinted-versions.ts';
 import { readBesideALongerKey } from './longer-key.ts';
 import { readHintsOfSeveralKeys } from './several-keys.ts';
-import { repairTwoKeepersByARead } from './stale-keepers.ts';
+import { askNoKeeperToStandIn } from './small-quorum.ts';
+import { repairAKeeperFromAHint, repairTwoKeepersByARead } from './stale-keepers.ts';
 
 const [AWAY = '', ASKED = '', , NEXT = ''] = keepersOf(FIVE, FIVE.length, 'k1');
 
@@ -53,6 +54,8 @@ export const aStandInHoldsOnlyHints = labTest<ConsistentHashing>({
     await readHintsOfSeveralKeys(subject);
     await replaceACopyByAHint(subject);
     await repairTwoKeepersByARead(subject);
+    await repairAKeeperFromAHint(subject);
+    await askNoKeeperToStandIn(subject);
   },
 });
 
