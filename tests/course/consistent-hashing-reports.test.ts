@@ -15,6 +15,48 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
     ],
   ],
   [
+    'a coordinator that overwrites its own copy',
+    'F10',
+    /Its own copy lacks "v1".*a write that you coordinate yourself/,
+    [
+      'member.ts',
+      "    if (kind === 'put' && keeper === this.id) this.keep(key, versions);",
+      "    if (kind === 'put' && keeper === this.id) this.kept.set(key, versions);",
+    ],
+  ],
+  [
+    'a read that returns replaced values',
+    'F5',
+    /values that these writes had replaced.*lost its past/,
+    ['member.ts', 'past: request.context', 'past: []'],
+  ],
+  [
+    'a hint that arrives after its keeper has left',
+    'G8',
+    /n2 still holds the hint for n3.*by a timer/,
+    [
+      'member.ts',
+      'this.handovers.clear();\n    this.settle();',
+      'this.handovers.clear();\n    this.settle(true);',
+    ],
+    ['member.ts', 'private settle(): void {', 'private settle(isNews = false): void {'],
+    [
+      'member.ts',
+      'for (const [keeper, forKeeper] of this.hints) {\n      for',
+      'for (const [keeper, forKeeper] of this.hints) {\n      if (!isNews && !this.membersNow().includes(keeper)) continue;\n      for',
+    ],
+  ],
+  [
+    'a member that confirms a key and drops it',
+    'E7',
+    /keep the key, even if your ring names another owner/,
+    [
+      'member.ts',
+      'if (keeper === this.id) this.keep(key, versions);',
+      'if (keeper === this.id) { if (!this.isMember() || this.preferences().listFor(key, this.copies).includes(this.id)) this.keep(key, versions); }',
+    ],
+  ],
+  [
     'a jump that gets a sign',
     'C3',
     /bucket is negative.*Math\.floor/,
@@ -368,6 +410,9 @@ it.each([
   ['C3', 'truncates-too-early', /only then drop the fraction/],
   ['E11', 'retries-at-a-point-in-time', /minutes old.*not a point in time/],
   ['G7', 'a-hint-without-its-past', /has arrived, but has replaced nothing/],
+  ['F7', 'hands-over-one-version', /sends every version of a key/],
+  ['G2', 'an-orphaned-hint-replaces-the-copy', /reconcile it with the copy/],
+  ['E12', 'a-join-drops-the-requests', /asked to join again.*keeps its waiting requests/],
   ['F12', 'context-of-the-own-copy', /now finds \["three"\]/],
 ])('%s leads to the cause of the mutant %s', async (id, mutant, said) => {
   const labDir = join(import.meta.dirname, '../../labs/consistent-hashing');

@@ -353,7 +353,7 @@ const onlyThisHandoversAnswerCounts = labTest<ConsistentHashing>({
   title: 'a confirmation of an earlier handover does not make a member delete a key',
   reading: { work: 'decandia-2007', section: '4.9 Adding/Removing Storage Nodes' },
   guide:
-    'When you confirm a key, its sender deletes it. So an answer to your own earlier handover of that key counts no ' +
+    'When you confirm a key, its sender deletes it. So keep the key, even if your ring names another owner. And an answer to your own earlier handover of that key counts no ' +
     'more, even if you had the key all the time: send it again under a new number, and wait for the answer to that number.',
   run: async (subject) => {
     await handEachOtherTheSameKeys(subject);

@@ -3,7 +3,7 @@ import type { ConsistentHashing } from '../../contract.ts';
 import { keyWithWalk } from '../backlog.ts';
 import { answeredAlone, storedAlone } from '../own-answer.ts';
 import { answered, expectKept, found, foundBy, get, joinAll, listed, put } from '../store.ts';
-import { oneRing, stored, storeOf } from '../store.ts';
+import { kept, oneRing, stored, storeOf } from '../store.ts';
 import { expectEqualValuesCovered } from './equal-values.ts';
 
 const OVERWRITES = 25;
@@ -93,6 +93,15 @@ async function writeOnThreeSides(subject: Subject<ConsistentHashing>): Promise<v
     }
   }
   await store.runFor(500);
+  for (const [value, node] of writers) {
+    const own = await kept(store, node, 'k1');
+    store.expect(
+      own.values.includes(value),
+      `${node} is cut off, and took ${WRITES_OF_EACH} writes of k1 without a context (w = 1). Its own copy lacks "${value}"`,
+      store.operations.at(-1),
+      'Reconcile each write with the copy that you have, also a write that you coordinate yourself. Any number of values may stand side by side: drop none of them.',
+    );
+  }
   store.heal();
   const { values } = await found(store, 'n1', 'k1', 3);
   const [lost, writer] = [...writers].find(([value]) => !values.includes(value)) ?? [];
