@@ -96,6 +96,8 @@ describe('netsplit test --repeat', () => {
     expect(seeds).toBeGreaterThan(1);
     const { stdout } = await typed(lab, 'test', 'A1', '--repeat', '100');
     expect(stdout).toContain(`failed with seed ${failedSeed}`);
+    const again = await typed(lab, 'test', 'A1', '--seed', String(failedSeed), '--repeat', '2');
+    expect(again.stdout).not.toContain('1 seeds');
     expect((await typed(lab, 'test', 'A1', '--seed', String(failedSeed))).exitCode).toBe(1);
   });
 });

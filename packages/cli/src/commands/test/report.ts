@@ -49,7 +49,7 @@ export class ResultLines {
     const { seeds, failedSeed } = result;
     const cost = [
       ...(failedSeed === undefined ? [] : [`failed with seed ${failedSeed}`]),
-      ...(seeds === undefined ? [] : [`${seeds} seeds`]),
+      ...(seeds !== undefined && seeds > 1 ? [`${seeds} seeds`] : []),
       ...(explored === undefined
         ? []
         : [`${explored.complete ? 'all ' : ''}${explored.states} states`]),
