@@ -50,6 +50,18 @@ const UNAFFECTED = Object.entries(SLOW_IN_BASE)
   .filter(([folder]) => !hasChanged(`${folder}/`, 'simulator/', 'package-lock.json'))
   .flatMap(([folder, names]) => names.map((name) => `${folder}/tests/${name}.test.ts`));
 
+const GRADER = ['packages/grader/', 'packages/cli/src/commands/grade', 'packages/cli/bin/'];
+
+/** The slow tests of changing rosters, unless the grader, one of its commands' tests or a dependency has changed. */
+const UNAFFECTED_ROSTERS = hasChanged(
+  ...GRADER,
+  'packages/cli/tests/grade',
+  'packages/cli/tests/changing-roster',
+  'package-lock.json',
+)
+  ? []
+  : ['packages/cli/tests/grade-{changed-ids,leavers,renumbered-rows}.test.ts'];
+
 /** The tests of workspaces that `npm test` leaves out: those of instructors' and authors' tools and of other languages, and the slowest of the rest. */
 const THOROUGH = [
   'packages/{grader,handout,languages,maelstrom,runtime}/tests/**/*',
@@ -91,7 +103,7 @@ function workspaces(): TestProjectInlineConfiguration[] {
   if (!process.argv.some((word) => /^(--project=)?@netsplit\//.test(word))) {
     return [
       testsOf('workspaces', folders.map(testsIn), THOROUGH),
-      testsOf('end-to-end:packages', THOROUGH),
+      testsOf('end-to-end:packages', THOROUGH, UNAFFECTED_ROSTERS),
     ];
   }
   return folders.map((folder) => {
@@ -163,10 +175,9 @@ function commands(): TestProjectInlineConfiguration {
   const untried = readdirSync(join(ROOT, 'labs')).filter((lab) => !isTried(lab));
   const variations = untried.map((lab) => `course/${lab}-variations.test.ts`);
   const slow = ['interrupted', 'late-signal', 'seeds-tried', 'workers'];
-  const grader = ['packages/grader/', 'packages/cli/src/commands/grade', 'packages/cli/bin/'];
   const large = leftOut('scale', ['scale'], ['simulator/']);
   return {
-    test: { ...test, exclude: [...variations, ...large, ...leftOut('grading', slow, grader)] },
+    test: { ...test, exclude: [...variations, ...large, ...leftOut('grading', slow, GRADER)] },
   };
 }
 
