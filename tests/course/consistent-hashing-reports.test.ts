@@ -411,7 +411,7 @@ it.each([
   ['E11', 'retries-at-a-point-in-time', /minutes old.*not a point in time/],
   ['G7', 'a-hint-without-its-past', /has arrived, but has replaced nothing/],
   ['F7', 'hands-over-one-version', /sends every version of a key/],
-  ['G2', 'an-orphaned-hint-replaces-the-copy', /reconcile it with the copy/],
+  ['G8', 'an-orphaned-hint-replaces-the-copy', /Reconcile such a hint with your copy/],
   ['E12', 'a-join-drops-the-requests', /asked to join again.*keeps its waiting requests/],
   ['F12', 'context-of-the-own-copy', /now finds \["three"\]/],
 ])('%s leads to the cause of the mutant %s', async (id, mutant, said) => {

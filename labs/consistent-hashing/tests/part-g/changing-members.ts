@@ -62,8 +62,11 @@ export async function standInForAStranger(subject: Subject<ConsistentHashing>): 
   );
 }
 
-/** n1 has a copy that it cannot hand to n2, and a hint of the same key for n2. Then n2 leaves. */
-export async function inheritAHintBesideACopy(subject: Subject<ConsistentHashing>): Promise<void> {
+/** n1 has a copy that it cannot hand to n2, and a hint of the same key for n2. After `quietMs`, n2 leaves. */
+export async function inheritAHintBesideACopy(
+  subject: Subject<ConsistentHashing>,
+  quietMs: number,
+): Promise<void> {
   const store = await storeOf(subject, { nodes: 2, members: 1, copies: 1 });
   const key = firstKeyOf('n2', store.nodes);
   await stored(store, 'n1', key, 'direct');
@@ -71,8 +74,9 @@ export async function inheritAHintBesideACopy(subject: Subject<ConsistentHashing
   await answered(store, store.request('n2', { kind: 'join', copies: 1 }));
   await store.runFor(100);
   await stored(store, 'n1', key, 'hinted', { sloppy: true });
+  if (quietMs > 0) await store.runFor(quietMs);
   store.request('n2', { kind: 'leave' });
-  await store.runFor(500);
+  await store.runFor(500 + quietMs);
   store.heal();
   await expectKept(
     store,

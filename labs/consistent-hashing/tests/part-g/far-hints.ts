@@ -36,7 +36,8 @@ export const anyMemberStandsIn = labTest<ConsistentHashing>({
     await joinAgainWithAHint(subject);
     await askAStandInThatLeft(subject);
     await standInForAStranger(subject);
-    await inheritAHintBesideACopy(subject);
+    // A member may go on sending a write for a while after its answer, which hides a lost value.
+    for (const quietMs of [0, 1000]) await inheritAHintBesideACopy(subject, quietMs);
     await reachAStandInAfterLong(subject);
     await deliverToAFormerKeeper(subject);
     await confirmACopyOrAHint(subject);
