@@ -3,7 +3,7 @@ import { availableParallelism } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config';
 import { findChromium } from './tests/browser/find-chromium.ts';
-import { hasChanged } from './tests/course/recent-changes.ts';
+import { hasChanged, isLabAffected } from './tests/course/recent-changes.ts';
 import { isTried } from './tests/course/some-labs.ts';
 
 const ROOT = import.meta.dirname;
@@ -168,16 +168,18 @@ function architecture(): TestProjectInlineConfiguration {
   return { test: { ...test, exclude: isChecked ? ['architecture/arrows.test.ts'] : [] } };
 }
 
-/** Variations of a reference check its lab's tests, so they are left out for a lab that is not tried. */
+/** A lab's own files are left out if no change can affect them, and its variations also if the lab is not tried. */
 function commands(): TestProjectInlineConfiguration {
   const folders = ['course', 'docs', 'handout', 'scale', ...JAILED];
   const { test } = suite('end-to-end:commands', 600_000, folders);
-  const untried = readdirSync(join(ROOT, 'labs')).filter((lab) => !isTried(lab));
-  const variations = untried.map((lab) => `course/${lab}-variations.test.ts`);
+  const ofLabs = readdirSync(join(ROOT, 'labs')).flatMap((lab) => {
+    if (!isLabAffected(lab)) return [`course/${lab}-*.test.ts`];
+    return isTried(lab) ? [] : [`course/${lab}-variations.test.ts`];
+  });
   const slow = ['interrupted', 'late-signal', 'seeds-tried', 'workers'];
   const large = leftOut('scale', ['scale'], ['simulator/']);
   return {
-    test: { ...test, exclude: [...variations, ...large, ...leftOut('grading', slow, GRADER)] },
+    test: { ...test, exclude: [...ofLabs, ...large, ...leftOut('grading', slow, GRADER)] },
   };
 }
 
