@@ -62,6 +62,13 @@ const MISTAKES: readonly (readonly [
     /timed out \d+ times, always after 150 to 15\d ms/,
     /differ by little/,
   ],
+  [
+    'one applied entry for each commit',
+    'B25',
+    [['commit.ts', 'while (state.lastApplied <', 'if (state.lastApplied <']],
+    /leaderCommit \d+, and has not applied the command at index/,
+    /apply each entry after lastApplied/,
+  ],
   ['a candidate with a short timeout', 'A20', HASTY_CANDIDATES, /only \d+ ms later/, /^Draw every/],
   [
     'candidates that keep a voter from standing',

@@ -1,10 +1,12 @@
 // Scenes of part B about the answers to several commands that wait at one leader.
 
-import { labTest, type LabTest } from '@netsplit/harness';
+import { explainedTest, labTest, type LabTest } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Command, Raft } from '../../contract.ts';
 import { ELECTION_TIMEOUT_MAX_MS, HEARTBEAT_MS } from '../../given.ts';
 import { contractInvariants } from '../append-rules.ts';
+import { missingLogStep } from '../causes/missing-log-steps.ts';
+import { asCause } from '../causes/step-explainers.ts';
 import { agreeOn, ask, latestLeader, propose } from '../cluster-scenes.ts';
 import { append, get, put, told } from '../commands.ts';
 import { endFaults, stand, waitForMessage } from '../held-requests.ts';
@@ -152,4 +154,9 @@ async function askAfterAnOldHeartbeat(cluster: RaftCluster): Promise<void> {
   );
 }
 
-export const proposalAnswers: readonly LabTest[] = [committedTogether, afterSteppingDown];
+export const proposalAnswers: readonly LabTest[] = [
+  explainedTest<Raft>(committedTogether, (cluster, violation, test) =>
+    violation.kind === 'stalled' ? asCause(missingLogStep)(cluster, violation, test) : undefined,
+  ),
+  afterSteppingDown,
+];
