@@ -1,12 +1,22 @@
 import type { HostedNode, NodeContext } from '@netsplit/simulator';
 import { warnOnce } from '@netsplit/simulator/parts';
-import { jobs } from './world/jobs.ts';
+import { chunkSize } from './world/chunk-size.ts';
+import { rescueBy } from './world/error-listeners.ts';
+import { jobs, type Rescue } from './world/jobs.ts';
 import type { Launch } from './world/process.ts';
 import { refusals } from './world/promise.ts';
 import { World } from './world/world.ts';
 
 /** The function that a bundle's script evaluates to. */
 export type Main = (globals: object, module: (name: string) => unknown) => unknown;
+
+/** All that a node needs to run a service. */
+interface Program extends Launch {
+  readonly main: Main;
+  readonly chunkBytes: number;
+  /** Is told each error that a listener of `process` has taken. */
+  readonly survived: (error: unknown) => void;
+}
 
 /**
  * A service as a node of a simulation: one process, from its start to its crash. Each event runs the service until it waits
@@ -15,14 +25,16 @@ export type Main = (globals: object, module: (name: string) => unknown) => unkno
 export class HostedService implements HostedNode {
   readonly hasMonotonicTimers = true;
   readonly #world: World;
-  readonly #main: Main;
+  readonly #program: Program;
+  readonly #rescue: Rescue;
   readonly #context: NodeContext;
   readonly #refusals = new Set<string>();
 
-  constructor(main: Main, context: NodeContext, launch: Launch) {
-    this.#main = main;
+  constructor(program: Program, context: NodeContext) {
+    this.#program = program;
     this.#context = context;
-    this.#world = new World(context, launch);
+    this.#world = new World(context, program);
+    this.#rescue = rescueBy(this.#world.globals.process, program.survived);
   }
 
   get fields(): Readonly<Record<string, unknown>> {
@@ -30,7 +42,8 @@ export class HostedService implements HostedNode {
   }
 
   start(): void {
-    this.#run(() => this.#main(this.#world.globals, (name) => this.#world.module(name)));
+    const { main } = this.#program;
+    this.#run(() => main(this.#world.globals, (name) => this.#world.module(name)));
   }
 
   message(from: string, message: unknown): void {
@@ -54,8 +67,9 @@ export class HostedService implements HostedNode {
   }
 
   #run(event: () => void): void {
+    chunkSize.bytes = this.#program.chunkBytes;
     try {
-      jobs.run(event);
+      jobs.run(event, this.#rescue);
     } finally {
       this.#printRefusals();
     }

@@ -2,11 +2,13 @@ import { createHash } from 'node:crypto';
 import { SourceMap, type SourceMapPayload } from 'node:module';
 import { relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { inspect } from 'node:util';
 import { Script } from 'node:vm';
 import type { NodeFactory } from '@netsplit/simulator';
-import { expectOptions } from '@netsplit/simulator/parts';
+import { expectOptions, warnOnce } from '@netsplit/simulator/parts';
 import { bundleService } from './bundle.ts';
 import { HostedService, type Main } from './hosted-service.ts';
+import { LARGEST_CHUNK_BYTES } from './world/chunk-size.ts';
 import { GLOBAL_NAMES } from './world/world.ts';
 
 /** A service's start options, like those of a process. */
@@ -16,6 +18,11 @@ export interface ServiceOptions {
     readonly id: string;
     readonly peers: readonly string[];
   }) => Readonly<Record<string, string>>;
+  /**
+   * The most bytes that the service gets in one chunk of a socket or of an HTTP body. A real network may cut data anywhere:
+   * with 1, code fails that takes a chunk for a whole message, or for whole characters. Default 65,536.
+   */
+  readonly chunkBytes?: number;
 }
 
 /** A service, ready to run on any number of nodes. */
@@ -38,6 +45,7 @@ export interface Service {
  *
  * @param place a path, or a `file:` URL
  * @throws {ServiceError} for code that cannot be bundled
+ * @throws {RangeError} for a wrong option
  * @example
  * const store = await loadService('src/store.ts', {
  *   env: ({ peers }) => ({ PORT: '80', PEERS: peers.join(',') }),
@@ -48,23 +56,48 @@ export async function loadService(
   options: ServiceOptions = {},
 ): Promise<Service> {
   const file = String(place).startsWith('file:') ? fileURLToPath(place) : String(place);
-  expectOptions('loadService()', options, { env: true });
-  const { env = () => ({}) } = options;
+  expectOptions('loadService()', options, { env: true, chunkBytes: true });
+  const { env = () => ({}), chunkBytes = LARGEST_CHUNK_BYTES } = options;
+  if (!Number.isInteger(chunkBytes) || chunkBytes < 1 || chunkBytes > LARGEST_CHUNK_BYTES) {
+    throw new RangeError(
+      `chunkBytes is ${JSON.stringify(chunkBytes)}, and must be a whole number from 1 to ${LARGEST_CHUNK_BYTES.toLocaleString('en')}`,
+    );
+  }
   const { script, map } = await bundleService(file, GLOBAL_NAMES);
   const path = resolve(file);
   const filename = `${path}.bundle.js`;
   const main = new Script(script, { filename }).runInThisContext() as Main;
   let sourceMap: SourceMap | undefined;
+  const placeOf = (error: unknown): string | undefined => {
+    sourceMap ??= new SourceMap(JSON.parse(map) as SourceMapPayload);
+    return placeIn(stackOf(error), filename, sourceMap);
+  };
+  const survived = warnOfEachPlace(placeOf);
   return {
     codeHash: createHash('sha256').update(script).digest('hex').slice(0, 16),
     create: (context) => {
       const { id, peers } = context;
-      return new HostedService(main, context, { path, env: env({ id, peers }) });
+      return new HostedService(
+        { main, path, env: env({ id, peers }), chunkBytes, survived },
+        context,
+      );
     },
-    placeOf: (error) => {
-      sourceMap ??= new SourceMap(JSON.parse(map) as SourceMapPayload);
-      return placeIn(stackOf(error), filename, sourceMap);
-    },
+    placeOf,
+  };
+}
+
+/** A run that passes shows no output, and the error that a listener has taken may still be a bug. */
+function warnOfEachPlace(placeOf: Service['placeOf']): (error: unknown) => void {
+  const warned = new Set<string | undefined>();
+  return (error) => {
+    const place = placeOf(error);
+    if (warned.has(place)) return;
+    warned.add(place);
+    const where = place === undefined ? '' : ` at ${place}`;
+    const text = error instanceof Error ? error.message : inspect(error);
+    warnOnce(
+      `a service went on after an error${where}, because process has a listener for it: ${text}`,
+    );
   };
 }
 

@@ -8,6 +8,12 @@ interface Rejected {
   readonly reason: unknown;
 }
 
+/** Gets the errors that nobody handles. Each method throws if the error ends the process. */
+export interface Rescue {
+  exception(error: unknown): void;
+  rejection(promise: Rejected): void;
+}
+
 /**
  * The callbacks of promises and of `process.nextTick`, which run at the end of the present event. One queue serves all
  * services: each event empties it before another service runs.
@@ -17,6 +23,8 @@ class Jobs {
   #jobs: (() => void)[] = [];
   #turns: (() => void)[] = [];
   #isOpen = false;
+  /** The callbacks of the present turn. */
+  #count = 0;
   readonly #rejected = new Set<Rejected>();
 
   add(job: () => void): void {
@@ -47,16 +55,23 @@ class Jobs {
   /**
    * Runs `begin`, and then callbacks until none is left.
    *
-   * @throws the error of a callback, or the reason of a rejection without a handler: both end a process
+   * @throws the error of a callback, or the reason of a rejection without a handler, unless `rescue` takes it
    */
-  run(begin: () => void): void {
+  run(begin: () => void, rescue: Rescue): void {
     this.#isOpen = true;
     try {
       this.#turns = [begin];
       for (const turn of this.#turns) {
-        turn();
-        this.#drain();
-        for (const { reason } of this.#rejected) throw reason;
+        this.#count = 0;
+        this.#call(turn, rescue);
+        this.#drain(rescue);
+        // The loop also visits the promises that a listener rejects.
+        for (const promise of this.#rejected) {
+          this.#rejected.delete(promise);
+          this.#countCallback();
+          rescue.rejection(promise);
+          this.#drain(rescue);
+        }
       }
     } finally {
       this.#isOpen = false;
@@ -70,20 +85,29 @@ class Jobs {
   /**
    * Runs callbacks in the order of Node.js: all ticks, then those of promises until none is left, and again.
    */
-  #drain(): void {
-    let count = 0;
+  #drain(rescue: Rescue): void {
     const runAll = (take: () => (() => void)[]): void => {
       for (let batch = take(); batch.length > 0; batch = take()) {
-        for (const job of batch) {
-          if (++count > MOST_JOBS) throw new Error(ENDLESS);
-          job();
-        }
+        for (const job of batch) this.#call(job, rescue);
       }
     };
     do {
       runAll(() => this.#ticks.splice(0));
       runAll(() => this.#jobs.splice(0));
     } while (this.#ticks.length > 0);
+  }
+
+  #call(callback: () => void, rescue: Rescue): void {
+    this.#countCallback();
+    try {
+      callback();
+    } catch (error) {
+      rescue.exception(error);
+    }
+  }
+
+  #countCallback(): void {
+    if (++this.#count > MOST_JOBS) throw new Error(ENDLESS);
   }
 
   #expectOpen(): void {

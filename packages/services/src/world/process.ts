@@ -20,7 +20,7 @@ export interface Launch {
 }
 
 /** `process`, as a service sees it that is alone on its machine. */
-export function processOf(context: NodeContext, { path, env }: Launch): object {
+export function processOf(context: NodeContext, { path, env }: Launch): EventEmitter {
   const uptimeMs = stopwatchOn(context);
   const nanoseconds = () => BigInt(Math.round(uptimeMs() * 1e6));
   const hrtime = Object.assign(

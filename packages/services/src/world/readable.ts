@@ -1,5 +1,6 @@
 import { EventEmitter } from 'node:events';
 import { StringDecoder } from 'node:string_decoder';
+import { chunkSize } from './chunk-size.ts';
 import { codedError } from './coded-error.ts';
 import { jobs } from './jobs.ts';
 import { NotSimulated, SimulatedPromise } from './promise.ts';
@@ -8,9 +9,6 @@ interface Writable {
   write(chunk: unknown): unknown;
   end(): unknown;
 }
-
-/** Node.js reads at most this many bytes at once. */
-export const CHUNK_BYTES = 65_536;
 
 /** The reading side of a socket or of an HTTP message. As in Node.js, data waits until somebody reads it. */
 export abstract class Readable extends EventEmitter {
@@ -149,8 +147,8 @@ export abstract class Readable extends EventEmitter {
   #take(): Buffer | string | undefined {
     const all = this.#unread.length > 1 ? Buffer.concat(this.#unread) : this.#unread[0];
     if (all === undefined) return undefined;
-    const bytes = all.subarray(0, CHUNK_BYTES);
-    this.#unread = all.length > CHUNK_BYTES ? [all.subarray(CHUNK_BYTES)] : [];
+    const bytes = all.subarray(0, chunkSize.bytes);
+    this.#unread = all.length > bytes.length ? [all.subarray(bytes.length)] : [];
     const chunk = this.#decoder?.write(bytes) ?? bytes;
     if (chunk.length === 0) return this.#take();
     this.emit('data', chunk);

@@ -1,5 +1,5 @@
+import { chunkSize } from '../chunk-size.ts';
 import { NotSimulated, SimulatedPromise } from '../promise.ts';
-import { CHUNK_BYTES } from '../readable.ts';
 import { Steps } from '../steps.ts';
 
 /** Gives the bytes of a body when they are read, or throws the error of reading them. */
@@ -53,8 +53,8 @@ export class BodyStream {
     return new Steps((steps) => {
       try {
         const bytes = this.take();
-        for (let at = 0; at < bytes.length; at += CHUNK_BYTES)
-          steps.add(new Uint8Array(bytes.subarray(at, at + CHUNK_BYTES)));
+        for (let at = 0; at < bytes.length; at += chunkSize.bytes)
+          steps.add(new Uint8Array(bytes.subarray(at, at + chunkSize.bytes)));
         steps.end();
       } catch (error) {
         steps.fail(error);
