@@ -23,6 +23,15 @@ test.each([
     `await once(new Emitter.EventEmitter(), 'x', { signal: AbortSignal.timeout(1) });`,
     'AbortError',
   ],
+  [
+    `const c = new AbortController(), seen = [];
+     const twice = function () { seen.push(this === c.signal); }, never = () => seen.push('never');
+     for (const one of [twice, twice, never]) c.signal.addEventListener('abort', one);
+     c.signal.removeEventListener('abort', never);
+     c.abort();
+     return seen.join();`,
+    'true',
+  ],
   [`return (await promisify(pbkdf2)('a', 'b', 1, 4, 'sha1')).length;`, 4],
 ])('%s', async (body, result) => {
   expect(await resultOf(body)).toBe(result);

@@ -92,6 +92,21 @@ describe('an async service', () => {
       `setTimeout(async () => { await null; (async () => { throw new Error('oh no'); })(); }, 5);`,
       'oh no',
     ],
+    [
+      'throws in the listener of a signal',
+      `const c = new AbortController(); c.signal.addEventListener('abort', () => { throw new Error('oh no'); }); c.abort();`,
+      'oh no',
+    ],
+    [
+      'rejects in the listener of a time-out',
+      `AbortSignal.timeout(5).onabort = async () => { throw new Error('oh no'); };`,
+      'oh no',
+    ],
+    [
+      'throws in the listener of a joined signal',
+      `AbortSignal.any([AbortSignal.timeout(5)]).addEventListener('abort', { handleEvent() { throw new Error('oh no'); } });`,
+      'oh no',
+    ],
     ['exits', `setTimeout(() => process.exit(3), 5);`, 'process.exit(3)'],
     ['never waits', `setTimeout(async () => { while (true) await null; }, 5);`, 'no time passed'],
     [

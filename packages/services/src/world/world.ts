@@ -3,7 +3,7 @@ import type { NodeContext } from '@netsplit/simulator';
 import { dateOn, performanceOn } from './clock.ts';
 import { Connections } from './connections.ts';
 import { consoleOf } from './console.ts';
-import { abortSignalOn, fetchOver } from './fetch/fetch.ts';
+import { fetchOver } from './fetch/fetch.ts';
 import { Request } from './fetch/fetch-request.ts';
 import { Response } from './fetch/fetch-response.ts';
 import { FinalizationRegistry, WeakRef } from './garbage.ts';
@@ -21,6 +21,7 @@ import { type Launch, processOf } from './process.ts';
 import { NotSimulated, SimulatedPromise } from './promise.ts';
 import { mathWith } from './random.ts';
 import { ServerResponse } from './http/server-response.ts';
+import { AbortController, abortSignalOn } from './signals.ts';
 import { Timers } from './timers.ts';
 
 type Callback = (...args: unknown[]) => unknown;
@@ -105,6 +106,7 @@ function globalsOf(
     fetch: fetchOver(client),
     Request,
     Response,
+    AbortController,
     AbortSignal: abortSignalOn(timers),
     process: processOf(context, launch),
     console: consoleOf(context),
@@ -152,6 +154,7 @@ export const GLOBAL_NAMES = [
   'fetch',
   'Request',
   'Response',
+  'AbortController',
   'AbortSignal',
   'process',
   'console',

@@ -13,7 +13,6 @@ import type { HttpRequest, HttpResponse } from '../http/http-data.ts';
 import type { HttpClient } from '../http/http-client.ts';
 import { headerPairs } from '../http/http-message.ts';
 import { NotSimulated, SimulatedPromise } from '../promise.ts';
-import type { Timers } from '../timers.ts';
 
 type Fetch = (target: Target, options?: FetchOptions) => SimulatedPromise<Response>;
 
@@ -118,19 +117,4 @@ function afterRedirect(content: Content, status: number, isSameOrigin: boolean):
     Object.entries(content.headers ?? {}).filter(([name]) => !isDropped(name)),
   );
   return becomesGet ? { method: 'GET', headers } : { ...content, headers };
-}
-
-/** `AbortSignal`, whose time-outs take virtual time. */
-export function abortSignalOn(timers: Timers): typeof AbortSignal {
-  const timeout = (ms: number): AbortSignal => {
-    // Node.js throws for any other delay.
-    if (ms !== ms >>> 0) return AbortSignal.timeout(ms);
-    const controller = new AbortController();
-    const reason = new DOMException('The operation was aborted due to timeout', 'TimeoutError');
-    timers.set('timeout', () => controller.abort(reason), ms);
-    return controller.signal;
-  };
-  return new Proxy(AbortSignal, {
-    get: (target, name) => (name === 'timeout' ? timeout : (Reflect.get(target, name) as unknown)),
-  });
 }
