@@ -17,6 +17,9 @@ const guide =
 /** By this time, the first question of a client has arrived, and its answers have not. */
 const ASKED_MS = 7;
 
+/** By this time, a reader has sent its second question, and a late answer to the first has not arrived. */
+const WRITTEN_BACK_MS = 11;
+
 /** c1 writes a. The answers of s3 wait until the network heals. */
 async function writeWithoutHearingS3(cluster: Service): Promise<void> {
   cluster.inject({ kind: 'hold', atMs: 0, links: [['s3', 'c1']] });
@@ -110,10 +113,13 @@ async function writeOnlyToS1(cluster: Service): Promise<void> {
   await cluster.runFor(ROUND_TRIP_MS);
 }
 
-/** The answer of s1 with the new value reaches c2 while c2 writes the old one back. */
+/** The answer of s1 with the new value reaches c2 while c2 writes the old one back. The next messages of c2 are lost. */
 async function hearOfALaterValue(cluster: Service): Promise<void> {
   await writeOnlyToS1(cluster);
   cluster.inject({ kind: 'link', atMs: cluster.nowMs, from: 's1', to: 'c2', delayMs: ASKED_MS });
+  const loss = { kind: 'link', from: 'c2', lossProbability: 1, forMs: ROUND_TRIP_MS } as const;
+  for (const to of ['s2', 's3'])
+    cluster.inject({ ...loss, to, atMs: cluster.nowMs + WRITTEN_BACK_MS });
   cluster.cutOneWay('c3', 's1');
   const read = cluster.request('c2', get('x'));
   const first = await answerTo(cluster, read);
@@ -122,7 +128,7 @@ async function hearOfALaterValue(cluster: Service): Promise<void> {
     first !== 'new' || second === 'new',
     `c2 heard of 'new' from s1 after s2 and s3 had answered, and read 'new'. Then c3 asked s2 and s3, and read '${second}'`,
     read,
-    'A reader answers with the very value that it has written back. Once the second question has begun, ignore answers to the first.',
+    'A reader answers with the very value that a majority has confirmed. Once the second question has begun, ignore answers to the first.',
   );
 }
 

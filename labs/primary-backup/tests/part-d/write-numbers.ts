@@ -1,6 +1,7 @@
 // Part D: each write gets one number, whatever its value is, and a read gets none.
 
 import { labTest, type LabTest } from '@netsplit/harness';
+import type { NodeId } from '@netsplit/simulator';
 import type { PrimaryBackup } from '../../contract.ts';
 import { ROUND_TRIP_MS } from '../../given.ts';
 import { answerTo, done, expectValue, get, put } from '../clients.ts';
@@ -14,11 +15,11 @@ const reading = { work: 'attiya-1995', section: 'the unbounded emulator' };
 /** By this time, the first question of a client has arrived, and its answers have not. */
 const ASKED_MS = 7;
 
-/** c1 begins to write a, and the value reaches s1 only. */
-async function writeToS1(cluster: Service): Promise<Asked> {
+/** c1 begins to write a, and the value reaches s1 only: its links to the `unreached` servers are cut. */
+async function writeToS1(cluster: Service, unreached = ['s2', 's3']): Promise<Asked> {
   const write = cluster.request('c1', put('x', 'a'));
   await cluster.runFor(ASKED_MS);
-  for (const server of ['s2', 's3']) cluster.cutOneWay('c1', server);
+  for (const server of unreached) cluster.cutOneWay('c1', server);
   await cluster.runFor(ROUND_TRIP_MS);
   return write;
 }
@@ -83,6 +84,34 @@ const anyValue = labTest<PrimaryBackup>({
   },
 });
 
+/** c2 reads x and then writes b, without the server `left`. Returns whether it has read a. */
+async function readAndOverwrite(cluster: Service, left: NodeId): Promise<boolean> {
+  cluster.cutOneWay('c2', left);
+  const before = await done(cluster, 'c2', get('x'));
+  await done(cluster, 'c2', put('x', 'b'));
+  return before === 'a';
+}
+
+/** The first question of c1 reaches s3 only when c1 has sent its value, and c2 has overwritten it. */
+async function hearOfAHigherNumber(cluster: Service): Promise<void> {
+  cluster.inject({ kind: 'hold', atMs: 0, links: [['c1', 's3']] });
+  const write = await writeToS1(cluster, ['s2']);
+  const wasRead = await readAndOverwrite(cluster, 's2');
+  cluster.heal();
+  await answerTo(cluster, write, ' once the network has healed');
+  await cluster.runFor(ROUND_TRIP_MS);
+  if (!wasRead) return;
+  await expectValue(
+    cluster,
+    'c2',
+    'x',
+    'b',
+    'c2 read the a of c1, and then wrote b. Only then did s3 get and answer the first question of c1',
+    () =>
+      'A writer chooses its number once, when a majority has answered. From then on, it ignores answers to the first question: with a second number, the write takes effect twice.',
+  );
+}
+
 const slowWrite = labTest<PrimaryBackup>({
   id: 'D18',
   title: 'a write that has to wait for a majority keeps its number',
@@ -92,18 +121,17 @@ const slowWrite = labTest<PrimaryBackup>({
   run: async (subject) => {
     const cluster = registers(subject, { maxEvents: MANY_EVENTS });
     const write = await writeToS1(cluster);
-    cluster.cutOneWay('c2', 's3');
-    const before = await done(cluster, 'c2', get('x'));
-    await done(cluster, 'c2', put('x', 'b'));
+    const wasRead = await readAndOverwrite(cluster, 's3');
     await cluster.runFor(OVER_A_MINUTE_MS);
     cluster.heal();
     // D2 and D20 judge how far a client backs off.
     await cluster.runFor(OVER_A_MINUTE_MS);
     await answerTo(cluster, write, ' once the network has healed');
-    if (before === 'a') {
+    if (wasRead) {
       await expectValue(cluster, 'c2', 'x', 'b', 'c2 read the a of c1, and then wrote b');
     }
     expectLinearizable(cluster);
+    await hearOfAHigherNumber(registers(subject));
   },
 });
 
