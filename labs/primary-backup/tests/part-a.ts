@@ -30,7 +30,12 @@ import {
   toldView,
   type ViewAct,
 } from './service.ts';
-import { expectNoHaste, expectNoLongerPatience, expectOwnClock } from './part-a/patience.ts';
+import {
+  expectEveryPingCounts,
+  expectNoHaste,
+  expectNoLongerPatience,
+  expectOwnClock,
+} from './part-a/patience.ts';
 import { viewRules } from './view-rules.ts';
 
 const invariants = viewRules;
@@ -113,6 +118,7 @@ const aDeadBackupIsReplaced = labTest<PrimaryBackup>({
     await expectNoLongerPatience(subject);
     await expectNoHaste(subject);
     await expectOwnClock(subject);
+    await expectEveryPingCounts(subject);
   },
 });
 

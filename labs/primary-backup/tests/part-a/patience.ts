@@ -39,6 +39,24 @@ export async function expectNoHaste(subject: Subject<PrimaryBackup>): Promise<vo
   }
 }
 
+/** The idle s3 hears nothing any more, and becomes backup. Its pings name the view before, and still arrive. */
+export async function expectEveryPingCounts(subject: Subject<PrimaryBackup>): Promise<void> {
+  const cluster = await withReadyBackup(subject, { servers: 3 });
+  await cluster.runFor(2 * PING_EVERY_MS);
+  for (const from of [VIEW_SERVICE, 's1']) cluster.cutOneWay(from, 's3');
+  cluster.crash('s2');
+  await reachView(cluster, 's1', 's3', 's2 has crashed, and the pings of s3 arrive');
+  const view = latestView(cluster);
+  await cluster.runFor(2 * DEAD_AFTER_MS);
+  const next = cluster.outputs('view').find(({ event }) => event > (view?.event ?? 0));
+  cluster.expect(
+    next === undefined,
+    `s3 cannot hear of ${toldView(view)}, and all its pings reach ${VIEW_SERVICE}. Yet ${toldView(next)} begins`,
+    next,
+    'Each ping shows that its server is alive, whichever view it names. Note its arrival first. Compare its view with the present one only to see whether the primary acknowledges it.',
+  );
+}
+
 /** The backup crashes, and its clock was a minute ahead. */
 export async function expectOwnClock(subject: Subject<PrimaryBackup>): Promise<void> {
   const faults = [{ kind: 'clock', atMs: 0, node: 's2', jumpMs: CLOCK_AHEAD_MS }] as const;
