@@ -164,7 +164,7 @@ const writeAfterTheCopy = labTest<PrimaryBackup>({
   title: 'both servers agree on a write that follows an unconfirmed copy or an unconfirmed write',
   reading,
   guide:
-    'A command that arrives while the state is under way is not in that state. Forward it, and answer when the backup has confirmed it, too.',
+    'A command that arrives while the state is under way is not in that state. Forward it, and answer when the backup has confirmed it, too. A confirmation of the state may arrive twice, and confirms no command.',
   run: async (subject) => {
     const cluster = service(subject, { clients: 2, invariants });
     cutOff(cluster, 's2');
@@ -177,6 +177,7 @@ const writeAfterTheCopy = labTest<PrimaryBackup>({
       from: 's2',
       to: 's1',
       delayMs: 2 * PING_EVERY_MS,
+      duplicateProbability: 1,
     });
     await cluster.runUntil(() => cluster.outputs('copied').length > 0, {
       withinMs: 2 * NEXT_VIEW_WITHIN_MS,
