@@ -588,6 +588,31 @@ test.each<[string, string, Edit[], RegExp]>([
     ],
     /That is the value of.*nor a confirmation/,
   ],
+  [
+    'C16',
+    'a new server that asks for the state once',
+    [
+      ['chain-master.ts', '!this.hasState(head)', '(head.since > 1 && !this.hasState(head))'],
+      [
+        'chain-server.ts',
+        'this.ping();\n    this.goOn();',
+        'this.ping(); if (this.hasState()) this.goOn();',
+      ],
+    ],
+    /s2 has sent nothing to s1 since #\d+.*asks for the state again/,
+  ],
+  [
+    'B31',
+    'a primary that finishes a write when it loses its part',
+    [
+      [
+        'server.ts',
+        'this.waiting = [];',
+        "for (const asked of this.waiting.splice(0)) this.send(asked.client, { kind: 'answer', ...this.perform(asked) });",
+      ],
+    ],
+    /s1 lost its part in view 3.*answered c1 at #\d+.*drops the commands that wait/,
+  ],
 ])('%s names %s', { timeout: 60_000 }, async (id, _mistake, edits, said) => {
   const [failure] = await failuresWith('primary-backup', edits, id);
   expect(`${failure?.violation.sentence}. ${failure?.advice}`).toMatch(said);

@@ -496,6 +496,9 @@ const recoveryIsShort = labTest<PrimaryBackup>({
         await expectShortDelay(cluster, gone, what, mayWait);
       }
     }
+    // In a longer chain, a retry reaches the head before the confirmation of the new tail does. So it cannot make up for a missing answer.
+    const longer = await chainOf(subject, { servers: 4, clients: 3, invariants });
+    await expectShortDelay(longer, 's4', 'write', true);
   },
 });
 
@@ -515,8 +518,8 @@ async function expectShortDelay(
   const command = what === 'read' ? get('x') : append('x', 'b');
   for (const asked of clients.map((client) => cluster.request(client, command))) {
     await answerTo(cluster, asked, `, though ${gone} has crashed`);
-    // A read takes a message to the tail and one back. A write takes one more, between the two servers that are left.
-    const usualMs = (what === 'read' ? 2 : 3) * MESSAGE_MS;
+    // A read takes a message to the tail and one back. A write takes one to each server that is left, and one back.
+    const usualMs = (what === 'read' ? 2 : cluster.nodesOf('server-in-chain').length) * MESSAGE_MS;
     // The usual time counts from the request, or from two messages after the new chain began if the request may wait for that.
     const noticedAtMs = mayWait
       ? (latestChain(cluster)?.atMs ?? 0) + 2 * MESSAGE_MS

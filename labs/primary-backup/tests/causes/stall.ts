@@ -240,7 +240,7 @@ function silentLeader(from: NodeId, to: NodeId, traffic: Traffic): Finding | und
   return {
     sentence: traffic.toldSilence(from, to),
     at: last,
-    advice: `If ${from} waits for ${to}, it has to send again until ${to} has confirmed: any message may be lost. If it waits for nothing, check that it knows its part, and that a repeated command gets an answer, too.`,
+    advice: `If ${from} waits for ${to}, it has to send again until ${to} has confirmed: any message may be lost. If it waits for nothing, check that it knows its part, that it begins the next command that waits, and that a repeated command gets an answer, too.`,
   };
 }
 

@@ -3,6 +3,7 @@
 import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { PrimaryBackup } from '../../contract.ts';
 import { MASTER, PING_EVERY_MS } from '../../given.ts';
+import { unrepeatedRequest } from '../causes/unrepeated-request.ts';
 import { chainRules as invariants } from '../chain-rules.ts';
 import { chainOf, NEXT_CHAIN_WITHIN_MS, reachChain, toldChain } from '../chain.ts';
 import { ANSWER_WITHIN_MS, answerTo, append, done, expectValue, get, put } from '../clients.ts';
@@ -29,12 +30,13 @@ async function missTheFirstChain(subject: Subject<PrimaryBackup>): Promise<void>
   await cluster.runUntil(() => write.answered, {
     withinMs: ANSWER_WITHIN_MS,
     what: 'c1 answers x ← a once the network has healed',
-    cause: () => ({
-      sentence: `s1 never heard of chain 1, and ${MASTER} began ${toldChain(second)} at #${second.event}`,
-      at: second,
-      advice:
-        'The first server has no state to copy, and has to see that from any later chain, too. Let each chain say in which chain each server got its place. A server that got its place in chain 1 has the state, and gives it to the next one.',
-    }),
+    cause: () =>
+      unrepeatedRequest(cluster, 's2', 's1') ?? {
+        sentence: `s1 never heard of chain 1, and ${MASTER} began ${toldChain(second)} at #${second.event}`,
+        at: second,
+        advice:
+          'The first server has no state to copy, and has to see that from any later chain, too. Let each chain say in which chain each server got its place. A server that got its place in chain 1 has the state, and gives it to the next one.',
+      },
   });
 }
 
@@ -133,6 +135,8 @@ const oldWritesAreDropped = labTest<PrimaryBackup>({
     cutOff(cluster, 'c1');
     await cluster.runFor(6 * PING_EVERY_MS);
     await done(cluster, 'c2', append('x', 'c'));
+    // The head may have answered that write, so only a read shows what the tail s3 has.
+    await done(cluster, 'c2', get('x'));
     cluster.crash('s3');
     await done(cluster, 'c2', get('x'));
     expectLinearizable(cluster);

@@ -4,6 +4,8 @@ import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { PrimaryBackup } from '../../contract.ts';
 import { type Command, PING_EVERY_MS, ROUND_TRIP_MS } from '../../given.ts';
+import { answerOfADeposedServer } from '../causes/deposed-answer.ts';
+import { explained } from '../causes/explained.ts';
 import { answerTo, append, done, expectValue, get, put } from '../clients.ts';
 import { expectLinearizable } from '../history.ts';
 import { both, join, type Pair, pairOfB, pairOfC } from '../pair.ts';
@@ -287,6 +289,13 @@ const leadsAgain = (id: string, pair: Pair): LabTest =>
   });
 
 export const formerLeaders = {
-  B: [lateDecision('B30', pairOfB), leadsAgain('B31', pairOfB), lateLease],
-  C: [lateDecision('C31', pairOfC), leadsAgain('C32', pairOfC)],
+  B: [
+    lateDecision('B30', pairOfB),
+    ...explained([leadsAgain('B31', pairOfB)], answerOfADeposedServer),
+    lateLease,
+  ],
+  C: [
+    lateDecision('C31', pairOfC),
+    ...explained([leadsAgain('C32', pairOfC)], answerOfADeposedServer),
+  ],
 };
