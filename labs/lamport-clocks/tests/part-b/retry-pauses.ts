@@ -19,8 +19,10 @@ const SHORT_MS = 20 * ROUND_TRIP_MS;
 const TEXTS_BETWEEN_CUTS = 20;
 /** So many that a pause which grows with each of them is soon longer than SHORT_MS. */
 const LATER_TEXTS = 20;
+/** These come when a pause may have grown already. */
+const TEXTS_IN_THE_CUT = 5;
 const BEGIN_SHORT =
-  'The pause begins at a few round trips again once a link has worked. Keep one for each receiver, and set it back when an acknowledgement confirms the oldest text that waits. A fixed pause is simplest.';
+  'The pause begins at a few round trips again once a link has worked. If yours is still that of the first cut, set it back when an acknowledgement confirms the oldest text that waits. If your code does that, see whether the pause has grown for p3: keep one for each receiver. A fixed pause is simplest.';
 const FIRST_PAUSE =
   'The pause begins at a few round trips: 2 * ROUND_TRIP_MS will do. Every later text of the link waits behind a lost one, so a long pause holds them all up.';
 const ALSO_IF_TEXTS_WAIT =
@@ -89,7 +91,7 @@ async function expectAShortPauseOnABusyLink(subject: Subject<FifoLinks>): Promis
   await expectASecondCut(cluster, first, 'p1 always had a text that waited', ALSO_IF_TEXTS_WAIT);
 }
 
-/** The first text is lost. Later texts arrive and are answered, and then the link is cut. */
+/** The first text is lost. Later texts arrive and are answered, and then the link is cut. More texts come during the cut. */
 async function expectPausesWhileManyTextsWait(subject: Subject<FifoLinks>): Promise<void> {
   const cluster = endpoints(subject, {
     network: CALM,
@@ -101,7 +103,10 @@ async function expectPausesWhileManyTextsWait(subject: Subject<FifoLinks>): Prom
   for (let count = 1; count <= LATER_TEXTS; count++) transmit(cluster, 'p1', 'p2', `text ${count}`);
   await cluster.runFor(CALM.delayMs + 1);
   cluster.cutOneWay('p1', 'p2');
-  await cluster.runFor(CUT_MS);
+  await cluster.runFor(SHORT_MS);
+  for (let count = 1; count <= TEXTS_IN_THE_CUT; count++)
+    transmit(cluster, 'p1', 'p2', `more ${count}`);
+  await cluster.runFor(CUT_MS - SHORT_MS);
   // A sender that makes its first attempt on a timer has got the text through.
   if (cluster.outputs('delivered').length > 0) return;
   // A sender may repeat the text with a new one, or at a reply. That attempt ends no pause.
@@ -109,7 +114,7 @@ async function expectPausesWhileManyTextsWait(subject: Subject<FifoLinks>): Prom
   const attempts = attemptsFor(cluster, 'p1', 'p2', text).filter(
     ({ event, atMs }, at) => at === 0 || (timers.has(event) && atMs > ROUND_TRIP_MS),
   );
-  const waiting = `'${text}' of ${LATER_TEXTS + 1} waiting texts`;
+  const waiting = `'${text}' of ${1 + LATER_TEXTS + TEXTS_IN_THE_CUT} waiting texts`;
   expectNoLongPause(cluster, attempts, waiting, ONCE_FOR_EACH_TIMER);
 }
 
