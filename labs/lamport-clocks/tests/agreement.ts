@@ -4,7 +4,7 @@ import type { Cluster, Operation } from '@netsplit/harness';
 import type { LamportClocks } from '../contract.ts';
 import type { Stamp } from '../given.ts';
 import { listed } from './clock-condition.ts';
-import { NAMES_ARE_TEXTS } from './many-peers.ts';
+import { ALIKE_NAMES, DIFFERENT_NAMES_NEVER_TIE, NAMES_ARE_TEXTS } from './many-peers.ts';
 
 const BREAK_TIES =
   'Where times are equal, let the names of the processes decide. Compare names with < and >: to subtract them gives NaN. For two different stamps, compare must never return 0: it returns a negative number one way round, and a positive number the other way round.';
@@ -73,6 +73,9 @@ function adviceOnTies(one: readonly Stamp[], other: readonly Stamp[]): string {
   const names = [...new Set(moved.map(({ process }) => process))].sort();
   if (new Set(names.map((name) => name.toLowerCase())).size === 1) {
     return `${names.join(' and ')} are different names. Compare names as they are, with < and >: do not change their case first.`;
+  }
+  if (names.every((name) => ALIKE_NAMES.includes(name))) {
+    return `The names ${names.join(', ')} change places. ${DIFFERENT_NAMES_NEVER_TIE}`;
   }
   if (!names.some((name) => /\d/.test(name))) return NAMES_ARE_TEXTS;
   if (new Set(names.map((name) => name.slice(0, 2))).size !== 1) return BREAK_TIES;

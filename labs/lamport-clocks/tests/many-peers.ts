@@ -15,6 +15,16 @@ export function lettered(role: string): Record<NodeId, string> {
   return { P: role, Q: role, R: role };
 }
 
+/** Some of these names have the same number, some the same letters, and some differ only in case. */
+export const ALIKE_NAMES = ['a1', 'b1', 'ab', 'ba', 'aB'];
+
+/** The nodes with these names, all with one role. */
+export function namedAlike(role: string): Record<NodeId, string> {
+  return Object.fromEntries(ALIKE_NAMES.map((name) => [name, role]));
+}
+
+export const DIFFERENT_NAMES_NEVER_TIE =
+  'Two different names must never compare as equal. Compare the whole names as they are, with < and >: not their numbers, their first letters, the sums of their characters, or their lower case.';
 export const NAMES_ARE_TEXTS =
   'A name is a text, and need not have a number in it. Break a tie by comparing the whole names with < and >.';
 

@@ -6,7 +6,7 @@ import type { Stamp } from '../../given.ts';
 import { agreedOrder } from '../agreement.ts';
 import { clockCondition, listed } from '../clock-condition.ts';
 import { expectEmptyTextsStamped } from '../empty-texts.ts';
-import { lettered, numbered, talkWithEveryPeer } from '../many-peers.ts';
+import { lettered, namedAlike, numbered, talkWithEveryPeer } from '../many-peers.ts';
 
 /** The times on both sides of each step to one more digit, as far as an integer of 32 bits goes. */
 const LARGE_TIMES = Array.from({ length: 9 }, (_, at) => [
@@ -53,7 +53,11 @@ export const twelveProcessesAgree = labTest<LamportClocks>({
 });
 
 async function expectAnyNamesInOrder(subject: Subject<LamportClocks>): Promise<void> {
-  for (const nodes of [lettered('process'), { P: 'process', p: 'process' }]) {
+  for (const nodes of [
+    lettered('process'),
+    { P: 'process', p: 'process' },
+    namedAlike('process'),
+  ]) {
     const cluster = subject.cluster({ nodes });
     await agreedOrder(
       cluster,

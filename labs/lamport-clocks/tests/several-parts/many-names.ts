@@ -12,7 +12,8 @@ import type { NodeId } from '@netsplit/simulator';
 import type { Mutex, TotalOrderBroadcast } from '../../contract.ts';
 import { deliveredOnAGuess } from '../causes/early-delivery.ts';
 import { blameEntryInACut } from '../causes/entry-in-a-cut.ts';
-import { lettered, NAMES_ARE_TEXTS, numbered } from '../many-peers.ts';
+import { ALIKE_NAMES, DIFFERENT_NAMES_NEVER_TIE, NAMES_ARE_TEXTS } from '../many-peers.ts';
+import { lettered, namedAlike, numbered } from '../many-peers.ts';
 import { contenders, everyoneIsServed } from '../part-c.ts';
 import { everythingIsDelivered, processes } from '../part-e.ts';
 import {
@@ -33,11 +34,12 @@ const SILENT = 'p9';
 /** (11, p1) and (1, p11) wait together. Without a separator, both are named p111. */
 const RUN_TOGETHER = [...Array.from({ length: 12 }, () => 'p1'), 'p11'];
 
-/** Clusters, and which of their processes ask at once: ties of names without a number, and stamps that read alike. */
+/** Clusters, and which of their processes ask at once: ties of names without a number, and stamps and names that read alike. */
 function oddNames(role: string): readonly (readonly [Record<NodeId, string>, readonly NodeId[]])[] {
   return [
     [lettered(role), ['R', 'Q', 'P']],
     [similarlyNamed(role), RUN_TOGETHER],
+    [namedAlike(role), ALIKE_NAMES],
   ];
 }
 
@@ -131,6 +133,9 @@ function aboutTies<P extends Protocol>(
 ): Finding<P> | undefined {
   const lookAtNames = `If ${simplerTest} passes, look at the names`;
   if (nodes.includes('P')) return { advice: `${lookAtNames}: P, Q and R. ${NAMES_ARE_TEXTS}` };
+  if (nodes.every((node) => ALIKE_NAMES.includes(node))) {
+    return { advice: `${lookAtNames}: ${ALIKE_NAMES.join(', ')}. ${DIFFERENT_NAMES_NEVER_TIE}` };
+  }
   if (operations.length === RUN_TOGETHER.length) {
     return {
       advice: `${lookAtNames}: here p1 asks twelve times and p11 once. 'p1' + 11 is the same text as 'p11' + 1, so put a separator into a key of name and time. Compare times as numbers.`,
