@@ -10,11 +10,13 @@ const ONE_STAMP_EACH =
   "Each act, each sending and each receipt is one event, with one output('stamped', …). A second copy of a message is received a second time, and a message that was overtaken is received too: drop neither. Nor drop a message of the process itself.";
 const A_MESSAGE_TO_ITSELF =
   "A process may be asked to tell itself something. Treat that like any other 'tell': move the clock, send the message to request.to, and say output('stamped', …) once.";
+const SEND_THE_MESSAGE =
+  "In onRequest, for 'tell': move the clock, and then send its time to request.to with this.send.";
 const KINDS_OF_EVENT =
   "In output('stamped', …), `event` is 'act' for the request 'act', 'send' for the request 'tell', and 'receive' in onMessage.";
 const DEEDS = { act: 'acted', send: 'sent a message', receive: 'received a message' };
 
-/** Expects exactly one output for each act, each sending and each receipt. */
+/** Expects exactly one output for each act, each sending and each receipt, and a message for each sending. */
 export function expectEveryEventStamped<P extends Clocks>(cluster: Cluster<P>): void {
   const acts = cluster.acts as readonly Act<Clocks>[];
   const outputs = new Map<number, string[]>();
@@ -42,6 +44,25 @@ export function expectEveryEventStamped<P extends Clocks>(cluster: Cluster<P>): 
       `${did}, and its output calls that event '${told[0]}' instead of '${kind}'`,
       act.event,
       KINDS_OF_EVENT,
+    );
+  }
+  expectEveryTellSent(cluster);
+}
+
+/** A message that is never sent has no receipt, so all times are right without it. */
+function expectEveryTellSent<P extends Clocks>(cluster: Cluster<P>): void {
+  const sent = new Set(cluster.sent().map(({ event, to }) => `${event} ${to}`));
+  for (const act of cluster.acts as readonly Act<Clocks>[]) {
+    if (act.kind !== 'requested' || act.request.kind !== 'tell') continue;
+    const { node, event } = act;
+    const { to } = act.request;
+    cluster.expect(
+      sent.has(`${event} ${to}`),
+      to === node
+        ? `${node} was asked to tell itself something, and sent itself no message`
+        : `${node} was asked to tell ${to} something, and sent it no message`,
+      event,
+      to === node ? A_MESSAGE_TO_ITSELF : SEND_THE_MESSAGE,
     );
   }
 }

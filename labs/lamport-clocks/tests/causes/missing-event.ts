@@ -46,7 +46,14 @@ export function blameMissingEvent<P extends Clocks>(cluster: Cluster<P>, node: N
       count === 1,
       `${node} ${CAUSES[kind]}, and that event has ${count} outputs 'stamped' instead of 1`,
       event,
-      `${PLACES[kind]}: move the clock once, and say output('stamped', …) once, with the event '${kind}'.${count > 1 ? ' Check that the code does not go on into the next case.' : ''}`,
+      `${PLACES[kind]}: move the clock once, and say output('stamped', …) once, with the event '${kind}'.${whereToLook(kind, count)}`,
     );
   }
+}
+
+function whereToLook(kind: keyof typeof CAUSES, outputs: number): string {
+  if (outputs > 1) return ' Check that the code does not go on into the next case.';
+  return kind === 'receive'
+    ? ' If your code has that output, a condition has skipped it. Do not refuse a message because its time is behind yours, or seconds ahead of it.'
+    : '';
 }

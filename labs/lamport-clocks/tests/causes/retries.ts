@@ -5,6 +5,8 @@ import type { FifoLinks } from '../../contract.ts';
 
 /** Fewer retries may be those of a sender that has not come to the text yet. */
 const MANY_RETRIES = 10;
+/** The answer to a single copy may still be on a timer. */
+const SEVERAL_COPIES = 3;
 /** Far longer than any round trip of the tests. */
 const LONG_PAUSE_MS = 2000;
 
@@ -67,13 +69,25 @@ export function whatRetriesCarry(
     const sentence = `${from} sends later texts again, and has not sent this one since #${last?.event}`;
     return { sentence, at: retries[0], advice: LEFT_OUT };
   }
+  const onlyOldText = (acts: readonly { readonly message: unknown }[]): string | undefined =>
+    texts
+      .slice(0, texts.indexOf(text))
+      .find((one) => acts.every(({ message }) => textOf(message) === one));
   const latest = sent.filter(({ event }) => event > since).slice(-MANY_RETRIES);
-  const old = texts
-    .slice(0, texts.indexOf(text))
-    .find((one) => latest.every(({ message }) => textOf(message) === one));
-  if (latest.length < MANY_RETRIES || old === undefined) return undefined;
-  const sentence = `${from} sends only '${old}' again, which ${to} has delivered`;
-  return { sentence, at: latest[0], advice: NEVER_CONFIRMED };
+  const old = onlyOldText(latest);
+  if (latest.length === MANY_RETRIES && old !== undefined) {
+    const sentence = `${from} sends only '${old}' again, which ${to} has delivered`;
+    return { sentence, at: latest[0], advice: NEVER_CONFIRMED };
+  }
+  // A sender whose pauses grow makes fewer retries.
+  const replied = cluster.sent((act) => act.node === to && act.to === from).at(-1)?.event ?? 0;
+  const copies = cluster.delivered(
+    (act) => act.node === to && act.from === from && act.event > Math.max(since, replied),
+  );
+  const unanswered = onlyOldText(copies);
+  if (copies.length < SEVERAL_COPIES || unanswered === undefined) return undefined;
+  const sentence = `${from} sends only '${unanswered}' again, which ${to} has delivered. ${to} has not answered the last ${copies.length} copies`;
+  return { sentence, at: copies[0], advice: NEVER_CONFIRMED };
 }
 
 /** Finds that no attempt with a text has arrived, and that the sender has set only long timers since its last one. */

@@ -23,6 +23,9 @@ const CALM = { delayMs: 5 };
 const RELATING =
   'a is before b if no entry of a is greater than that of b, and they are not the same. Go through the names ' +
   'of both vectors: an entry that is not there is 0. The number of names and their order say nothing. Neither sums nor the first difference tell it. Compare entries as numbers: as texts, 10 is smaller than 9.';
+const WRITTEN_OTHERWISE =
+  'These two vectors are equal, though they are written differently. Go through the names of both, and read a missing entry as 0. ' +
+  'Do not compare their JSON texts, the number of their names, or the order of the names.';
 
 const eachEventIsCounted = labTest<VectorClocks>({
   id: 'D1',
@@ -269,7 +272,6 @@ const vectorsTellCausality = clusterProperty<VectorClocks>({
   }),
   check: async (cluster) => {
     await cluster.runFor(1000);
-    expectEveryTellSent(cluster);
     expectEveryEventStamped(cluster);
     expectVectorsTellCausality(cluster);
     const some = cluster.outputs('stamped').slice(0, 8);
@@ -303,6 +305,8 @@ function adviceOnRelating(
     return `Every 'before' and 'after' is the wrong way round. The answer says how a stands to b: ${RELATING}`;
   }
   const [a, b] = pairs[at] ?? [{}, {}];
+  if (related(a, b) === 'equal' && JSON.stringify(a) !== JSON.stringify(b))
+    return WRITTEN_OTHERWISE;
   const answer = answers[at]?.response;
   for (const [one, other, name] of [
     [a, b, 'a'],
@@ -314,24 +318,6 @@ function adviceOnRelating(
     return `Only ${name} names ${lone.join(' and ')}, and the answer fits a comparison that skips what only one vector names. ${RELATING}`;
   }
   return RELATING;
-}
-
-/** Without messages, all vectors are right and show nothing. */
-function expectEveryTellSent(cluster: Cluster<VectorClocks>): void {
-  for (const asked of cluster.acts) {
-    if (asked.kind !== 'requested' || asked.request.kind !== 'tell') continue;
-    const {
-      node,
-      event,
-      request: { to },
-    } = asked;
-    cluster.expect(
-      to === node || cluster.sent((sent) => sent.event === event && sent.to === to).length > 0,
-      `${node} was asked to tell ${to} something, and sent it no message`,
-      asked,
-      "In onRequest, for 'tell': count the event, and then send the vector to request.to with this.send.",
-    );
-  }
 }
 
 function act(what: string): VectorRequest {
