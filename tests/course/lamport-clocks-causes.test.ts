@@ -45,6 +45,18 @@ test.each<readonly [id: string, says: string, edits: readonly Edit[]]>([
       endpoint(ACKNOWLEDGE, ''),
     ],
   ],
+  [
+    'B4',
+    'p2 has not answered the last',
+    [
+      endpoint('of this.waitingFor(to))', 'of this.waitingFor(to).slice(0, 1))'),
+      endpoint(
+        'data);\n    this.setTimer(to, RESEND_AFTER_MS)',
+        'data); this.setTimer(to, this.now())',
+      ),
+      endpoint(ACKNOWLEDGE, ''),
+    ],
+  ],
   ['B5', 'got one message, and sent 2, to p1', [endpoint(ACKNOWLEDGE, ACKNOWLEDGE + ACKNOWLEDGE)]],
   ['B5', 'only to its sender', [endpoint('this.send(from, ', 'this.broadcast(')]],
   [

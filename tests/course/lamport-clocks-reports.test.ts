@@ -44,6 +44,20 @@ test.each([
     'number !== below - 1 || number !== waiting[0].number',
     /p1\s+still\s+sends[^]*confirms\s+all\s+earlier\s+texts/,
   ],
+  [
+    'F2',
+    'hybrid-process',
+    "this.tick('receive', time);",
+    "if (time.l < this.now() + 500) this.tick('receive', time);",
+    /Do\s+not\s+refuse\s+a\s+message/,
+  ],
+  [
+    'D4',
+    'vector-process',
+    'relate(request.a, request.b)',
+    "JSON.stringify(request.a) === JSON.stringify(request.b) ? 'equal' : relate(request.a, request.b).replace('equal', 'concurrent')",
+    /Do\s+not\s+compare\s+their\s+JSON/,
+  ],
   ['G1', 'branch', 'amount > this.balance', 'amount >= this.balance', /may\s+pay\s+all\s+that/],
   [
     'C1',
@@ -467,7 +481,11 @@ test.each([
   ['B16', 'one-pause-for-all-links', /more than double.*keep one for each receiver/],
   ['C12', 'release-by-part-of-a-name', /one process is p1 and another p11/],
   ['A9', 'ties-by-the-number-in-a-name', /need not have a number in it/],
-  ['B16', 'long-pause-for-a-new-text', /for only 40 ms in the first cut.*set it back/],
+  [
+    'B16',
+    'long-pause-for-a-new-text',
+    /for only 40 ms in the first cut.*that of the first cut, set it back/,
+  ],
   ['B16', 'first-pause-of-a-second', /paused for 1000 ms.*a few round trips/],
   ['B16', 'long-pause-on-a-busy-link', /always had a text that waited.*also if other texts/],
   ['A9', 'ties-by-names-in-lower-case', /P and p are different names/],
@@ -483,7 +501,12 @@ test.each([
   ['B5', 'one-text-for-each-acknowledgement', /sent that text again.*may confirm several texts/],
   ['B5', 'a-text-of-the-peer-causes-retries', /when a message of p2 came.*retries to the timer/],
   ['B5', 'acknowledges-the-latest-sender', /both sent texts to p2.*not only the latest/],
-  ['B16', 'pause-doubles-for-each-text', /of 21 waiting texts.*not for each text/],
+  ['B16', 'pause-doubles-for-each-text', /of 26 waiting texts.*not for each text/],
+  ['B16', 'pause-doubles-for-a-text-in-a-cut', /more than double.*not for each text/],
+  ['A7', 'time-not-sent-to-itself', /sent itself no message.*like any other/],
+  ['A9', 'ties-by-the-sum-of-a-name', /ab, ba change places.*sums of their characters/],
+  ['C12', 'requests-tie-by-equal-numbers', /a1, b1.*not their numbers/],
+  ['B2', 'repeated-word-puts-the-resend-off', /had exchanged texts.*Each reply of p2 puts/],
 ])('%s leads to the cause of the mutant %s', async (id, mutant, said) => {
   const labDir = join(import.meta.dirname, '../../labs/lamport-clocks');
   const subject = await loadSubject({ labDir, source: { mutant } });
