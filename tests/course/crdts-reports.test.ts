@@ -128,6 +128,16 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
     ['deltas.ts', 'missing <= this.buffer.length', 'Math.min(missing, 128) <= this.buffer.length'],
   ],
   [
+    'a gateway that does not save the state of another gateway',
+    'D14',
+    /The growth is on the disk of g\d/,
+    [
+      'handoff-counter.ts',
+      '!== before) this.saveAndShow();',
+      '!== before && (tierOf(from) !== 1 || tierOf(this.id) !== 1)) this.saveAndShow();',
+    ],
+  ],
+  [
     'a value that begins at 1',
     'D1',
     /Nothing has been counted yet/,

@@ -33,7 +33,7 @@ export const partA: readonly LabTest[] = [
     title: 'the PN-counter obeys the laws of merge, and loses no decrement',
     reading: COUNTERS,
     guide:
-      'Count increments and decrements apart, each by its full amount, and let value subtract the two sums. Both only grow, because the maximum of a merge undoes a number that fell.',
+      'Count increments and decrements apart, each by its full amount, and let value subtract the two sums. Both only grow, because the maximum of a merge undoes a number that fell. Merge takes the maximum for each replica in both, even if one of them has nothing new.',
   }),
   examplesOf(
     LWW_REGISTER,

@@ -7,7 +7,7 @@ import { expectRetired, invariants } from '../handoff-rules.ts';
 import { HANDOFF } from '../readings.ts';
 import { ask, cut, replicas, type Replicas, settle } from '../replicas.ts';
 import { wrongCount } from '../rules.ts';
-import { storedBy } from '../sizes.ts';
+import { jsonLength, storedBy } from '../sizes.ts';
 import { count } from '../specifications.ts';
 
 const [FEW, MANY] = [2, 6];
@@ -16,6 +16,14 @@ const APART_MS = 1000;
 
 const AT_A_GATEWAY =
   'First make D6 pass. The gateways were apart during the handoffs. A gateway drops a cached token only when it gets a later state of the destination. So gateways exchange their states even when they hold no count and no token.';
+
+/** A saved field counts twice, so the disk is to blame only if it has grown far more. */
+function adviceOn(node: string, growth: number, few: Replicas, many: Replicas): string | undefined {
+  const inFields = jsonLength(many.inspect(node)) - jsonLength(few.inspect(node));
+  if (growth > 3 * inFields)
+    return `The growth is on the disk of ${node}, and not in its fields. Save the state after each merge that changes it, even if that merge only drops a token or a slot, and leave no old state on the disk.`;
+  return many.nodesOf('gateway').includes(node) ? AT_A_GATEWAY : undefined;
+}
 
 /** Each phone counts and retires, while each gateway reaches only one hub. The gateways meet after the handoffs. */
 async function afterRetirements(subject: Subject<Crdts>, phone: number): Promise<Replicas> {
@@ -47,14 +55,13 @@ export const leftoversAtHubs = labTest<Crdts>({
   run: async (subject) => {
     const few = await afterRetirements(subject, FEW);
     const many = await afterRetirements(subject, MANY);
-    const gateways = many.nodesOf('gateway');
-    for (const node of [...many.nodesOf('hub'), ...gateways]) {
+    for (const node of [...many.nodesOf('hub'), ...many.nodesOf('gateway')]) {
       const growth = storedBy(many, node) - storedBy(few, node);
       many.expect(
         growth <= MOST_GROWTH,
         `${node} keeps ${growth} characters more after ${MANY} phones have retired than after ${FEW}; ${MOST_GROWTH} are allowed`,
         undefined,
-        gateways.includes(node) ? AT_A_GATEWAY : undefined,
+        adviceOn(node, growth, few, many),
       );
     }
   },

@@ -128,7 +128,7 @@ export const outagesOfHandoffs: readonly LabTest[] = [
     title: 'every token arrives when phones change gateways and gateways change hubs',
     reading: HANDOFF,
     guide:
-      'First make D5 pass. A source makes a new token even while an earlier one waits, and keeps both. Hubs cache tokens, too. Two tokens are the same only if their source and both clocks are. A node of your own tier needs all your slots, to tell which of its cached tokens have arrived.',
+      'First make D5 pass. A source makes a new token even while an earlier one waits, and keeps both. Hubs cache tokens, too. Two tokens are the same only if their source and both clocks are. A node of your own tier needs all your slots, to tell which of its cached tokens have arrived. Before you discard a cached token, look for the slot of its source, and not for your own.',
     run: async (subject) => {
       for (const messages of [1, 2, 3])
         await passThreeGateways(replicas(subject, { ...CHAIN, gateway: 3 }, invariants), messages);

@@ -50,7 +50,8 @@ export const outagesOfDevices: readonly LabTest[] = [
     title:
       'a crash inside a handler loses nothing that was listed, and leaves no write uncommitted',
     reading: COMMITMENT,
-    guide: 'Write and sync the log first. Only then output it, answer, or send it.',
+    guide:
+      'Write and sync the log first. Only then output it, answer, or send it. If the log has several keys, write all of them and then sync once: a crash between two syncs leaves only a part.',
     roles: { todo: 2 },
     invariants: todoRules,
     judge: uncommitted,
