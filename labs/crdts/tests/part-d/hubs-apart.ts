@@ -1,11 +1,11 @@
-// Part D: a hub restarts while other hubs are away, and two groups of hubs meet after a long time.
+// Part D: a hub restarts while other hubs are away, two groups of hubs meet after a long time, and three hubs each hold a count.
 
 import { labTest, type Subject } from '@netsplit/harness';
 import type { Crdts } from '../../contract.ts';
 import { SETTLE_MS } from '../../given.ts';
 import { invariants } from '../handoff-rules.ts';
 import { HANDOFF } from '../readings.ts';
-import { ask, fail, reboot, replicas, shownBy } from '../replicas.ts';
+import { ask, cut, fail, reboot, replicas, shownBy } from '../replicas.ts';
 import { wrongCount } from '../rules.ts';
 import { count } from '../specifications.ts';
 import { expectExactSum } from './exact-sum.ts';
@@ -58,6 +58,23 @@ async function expectGroupsToMeet(subject: Subject<Crdts>): Promise<void> {
   await expectExactSum(cluster, story, undefined, LONG_MS - SETTLE_MS);
 }
 
+/** With two counts, the sum of two held counts or the greater of two values is right by chance. */
+async function expectThreeCountsToAddUp(subject: Subject<Crdts>): Promise<void> {
+  const cluster = replicas(subject, { hub: 3, gateway: 3, phone: 3 }, invariants);
+  const numbers = [1, 2, 3];
+  for (const own of numbers) {
+    for (const other of numbers.filter((number) => number !== own))
+      cut(cluster, [`g${own}`, `h${other}`], [`g${own}`, `p${other}`]);
+  }
+  for (const own of numbers) await ask(cluster, `p${own}`, count(10 ** (own - 1)));
+  await expectExactSum(
+    cluster,
+    'p1, p2 and p3 counted 1, 10 and 100, and each count can go to only one of three hubs',
+    'First make D1 and D25 pass. A hub keeps the greatest held count that it knows of each hub, and its value is the sum of all these numbers.',
+    LONG_MS,
+  );
+}
+
 export const hubsApart = labTest<Crdts>({
   id: 'D30',
   title: 'hubs that are apart remember the counts of the others, and meet again',
@@ -67,5 +84,6 @@ export const hubsApart = labTest<Crdts>({
   run: async (subject) => {
     await expectHubToRememberOthers(subject);
     await expectGroupsToMeet(subject);
+    await expectThreeCountsToAddUp(subject);
   },
 });

@@ -5,6 +5,7 @@ import type { Crdts } from '../../contract.ts';
 import { play, type TestStep } from '../isolated-session.ts';
 import { FUGUE } from '../readings.ts';
 import { told } from '../specifications.ts';
+import { expectAnyNumberToWait, expectWaitToOutlastOthers } from './long-waits.ts';
 import { edits, gets } from './text-cases.ts';
 import { expectRightSession } from '../text-rules.ts';
 import { expectWaitToChangeNothing } from './while-waiting.ts';
@@ -14,7 +15,7 @@ const TWELVE = LINE.slice(0, 12);
 
 export const longWait = labTest<Crdts>({
   id: 'E12',
-  title: 'a hundred changes arrive from the last to the first, or shuffled',
+  title: 'a hundred changes arrive backwards or shuffled, and any number may wait',
   reading: FUGUE,
   guide:
     'First make E3 pass. Keep every early change. Each change that you apply may free another one, so go on until none is free.',
@@ -38,6 +39,8 @@ export const longWait = labTest<Crdts>({
         `e1 types ${LINE.length} letters, and e2 gets the changes ${how}. e2 has ${told(text)} instead of ${told(LINE)}`,
       );
     }
+    expectAnyNumberToWait(functions);
+    expectWaitToOutlastOthers(functions);
   },
 });
 

@@ -8,6 +8,7 @@ import { LABELS } from '../readings.ts';
 import { ask, reboot, replicas, type Replicas, settle } from '../replicas.ts';
 import { listedBy, plan, todoRules, toldWrite, uncommitted } from '../todo-rules.ts';
 import { meet } from './meetings.ts';
+import { expectReadToWaitForCommittedWrite } from './mixed-label.ts';
 
 const UPDATES: readonly TodoUpdate[] = [
   plan('shop', 9),
@@ -145,5 +146,6 @@ export const exactLabels = labTest<Crdts>({
     }
     await expectReadToWaitForBoth(replicas(subject, { todo: 5 }, todoRules));
     await expectReadToWaitForEach(replicas(subject, { todo: 5 }, todoRules));
+    await expectReadToWaitForCommittedWrite(replicas(subject, { todo: 4 }, todoRules));
   },
 });

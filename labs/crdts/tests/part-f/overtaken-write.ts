@@ -1,12 +1,18 @@
 // Part F: a device accepts further updates while one waits for its label.
 
 import { labTest } from '@netsplit/harness';
-import type { Crdts } from '../../contract.ts';
+import type { Crdts, TodoUpdate } from '../../contract.ts';
 import { GOSSIP_MS, SETTLE_MS } from '../../given.ts';
 import { labelOf } from '../labels.ts';
 import { LABELS } from '../readings.ts';
 import { replicas } from '../replicas.ts';
 import { listedBy, plan } from '../todo-rules.ts';
+
+const LATER: readonly (readonly [name: string, update: TodoUpdate])[] = [
+  ['the plan of call', plan('call', 10)],
+  ['the finish of call', { kind: 'finish', title: 'call' }],
+  ['the undo', { kind: 'undo' }],
+];
 
 export const overtakenWrite = labTest<Crdts>({
   id: 'F20',
@@ -20,14 +26,14 @@ export const overtakenWrite = labTest<Crdts>({
     const after = await labelOf(cluster, 't3', plan('shop', 9));
     const waiting = cluster.request('t2', { ...plan('cook', 9, 10), after });
     await cluster.runFor(GOSSIP_MS);
-    for (const title of ['call', 'swim', 'walk']) {
-      const later = cluster.request('t2', plan(title, 10));
+    for (const [name, update] of LATER) {
+      const later = cluster.request('t2', update);
       await cluster.runFor(GOSSIP_MS);
       cluster.expect(
         later.answered,
-        `t2 has not answered the plan of ${title}, which has no label. Only the earlier plan of cook has to wait`,
+        `t2 has not answered ${name}, which has no label. Only the earlier plan of cook has to wait`,
         later,
-        'Perform an update without a label at once, even while an earlier update waits.',
+        'Perform an update without a label at once, even while an earlier update waits. An undo does not wait for that update, which is no write yet.',
       );
     }
     cluster.expect(

@@ -8,6 +8,7 @@ import { runWithAlternateLoss } from '../alternate-loss.ts';
 import { CHAIN, invariants, runToMessage } from '../handoff-rules.ts';
 import { labelOf } from '../labels.ts';
 import { expectLostDeltaToArrive } from '../part-c/broken-buffer.ts';
+import { expectEveryDeltaToArrive } from '../part-c/long-buffer.ts';
 import { CONVERGENCE, HANDOFF, INTERVALS, LABELS } from '../readings.ts';
 import { ask, expectSettled, fail, replicas, type Replicas, settle, shownBy } from '../replicas.ts';
 import { updatesAreLocal, wrongCount, wrongSet } from '../rules.ts';
@@ -19,8 +20,6 @@ import { plan, todoRules } from '../todo-rules.ts';
 const LONG_MS = 64_000;
 /** More than the usual limits of a buffer or a message: 64, 100 and 128. */
 const MANY_ADDS = 140;
-/** Adds of one element keep the state small, so they can also pass the limits 200 and 256. */
-const REPEATED_ADDS = 260;
 const KEEP_SENDING =
   'A partition may last for any time, so never give up on a peer, and keep the pause between two rounds short.';
 
@@ -69,18 +68,6 @@ export const countersApart = labTest<Crdts>({
   },
 });
 
-async function expectOldestDeltaToArrive(cluster: Replicas): Promise<void> {
-  cluster.partition(['d1'], ['d2']);
-  await ask(cluster, 'd1', add('tea'));
-  for (let done = 0; done < REPEATED_ADDS; done++) await ask(cluster, 'd1', add('milk'));
-  cluster.heal();
-  await expectSettled(
-    cluster,
-    ['milk', 'tea'],
-    `while it was cut off, d1 added tea once and then milk ${REPEATED_ADDS} times`,
-  );
-}
-
 export const deltasApart = labTest<Crdts>({
   id: 'C16',
   title: 'all deltas of a long partition arrive',
@@ -102,7 +89,7 @@ export const deltasApart = labTest<Crdts>({
     cluster.heal();
     await runWithAlternateLoss(cluster, 'd1', 'd2');
     await settle(cluster, wrongSet);
-    await expectOldestDeltaToArrive(replicas(subject, { delta: 2 }, [updatesAreLocal]));
+    await expectEveryDeltaToArrive(replicas(subject, { delta: 3 }, [updatesAreLocal]));
     await expectLostDeltaToArrive(replicas(subject, { delta: 2 }, [updatesAreLocal]));
   },
 });

@@ -18,6 +18,11 @@ import {
   remove,
   TOMBSTONE_SET,
 } from '../specifications.ts';
+import {
+  expectCrowdToCount,
+  expectCrowdToKeepItsDots,
+  expectWriteToReplaceCrowd,
+} from './crowds.ts';
 
 /** The names have equal beginnings and equal ends. */
 const NAMES = ['r1', 'r2', 'r3', 'r11', 'r12', 's1'];
@@ -39,6 +44,8 @@ export const manyWriters = labTest<Crdts>({
       );
     }
     expectWritersApart(subject.functions(), NAMES);
+    expectCrowdToCount(subject.functions());
+    expectWriteToReplaceCrowd(subject.functions());
   },
 });
 
@@ -60,7 +67,7 @@ export const manyAdders = labTest<Crdts>({
   title: 'each of six concurrent adds keeps its element in the set',
   reading: SETS,
   guide:
-    'First make B1 and B3 pass. A merge keeps all concurrent dots or tags of an element: a remove may have seen all but one of them.',
+    'First make B1 and B3 pass. A merge keeps all concurrent dots or tags of an element: a remove may have seen all but one of them. A context keeps its entry for each replica, however many there are.',
   run: async (subject) => {
     for (const type of [TOMBSTONE_SET, ADD_WINS_SET]) {
       const steps = [add('milk'), remove('milk')].flatMap((update) =>
@@ -76,5 +83,6 @@ export const manyAdders = labTest<Crdts>({
         );
       }
     }
+    expectCrowdToKeepItsDots(subject.functions());
   },
 });

@@ -47,5 +47,18 @@ export const repeatedAdds = labTest<Crdts>({
       growth <= 100,
       `replica a adds milk 40 times. Its state grew by ${growth} characters after the second add; 100 are allowed`,
     );
+    const round = [at('a', add('milk')), merges('b'), at('b', add('milk')), merges('a')];
+    const turns = new History(functions, DELTA_SET, Array.from({ length: 20 }, () => round).flat());
+    const story =
+      'replicas a and b take turns: each adds milk 20 times, and the other merges its state';
+    turns.expectRight(turns.after(-1), `${story}. The last state`);
+    const excess =
+      jsonLength(turns.after(-1).state) - jsonLength(turns.after(2 * round.length).state);
+    functions.expect(
+      excess <= 100,
+      `${story}. The state of a grew by ${excess} characters after the second round; 100 are allowed`,
+      undefined,
+      'First make C2 pass. Each replica numbers its own dots 1, 2, 3, whatever the numbers of the others are: a skipped number is a gap that never closes. An add also replaces the dots that other replicas gave its element.',
+    );
   },
 });
