@@ -31,7 +31,7 @@ const WITHIN_MS = 2000;
 /** A heartbeat right after the loss finds no newer slot, so the tries begin at different times. */
 const TRIES_AFTER_MS = [1, 18, 35];
 
-/** Step 2: four messages, and less than 8 ms in which the leader collects commands. */
+/** The handout's limit: four messages, and less than 8 ms in which the leader collects commands. */
 const ONE_COMMAND_MS = 2 * ROUND_TRIP_MS + 8;
 
 /** Commands come a little sooner than a timer of 1, 2 or 5 ms ends. A wide gap also stretches a batch of limited size. */

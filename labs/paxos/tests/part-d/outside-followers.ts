@@ -12,7 +12,7 @@ const NEW: readonly NodeId[] = ['r3', 'r4', 'r5'];
 const SETTLED_MS = 1000;
 const IDLE_MS = LEADER_TIMEOUT_MAX_MS + HEARTBEAT_MS;
 
-/** The limit of step 2 of part B. A command that keeps it has not searched for a leader, whoever answers. */
+/** The time limit of a command in part B. A command that keeps it has not searched for a leader, whoever answers. */
 const COMMAND_MS = 28;
 
 async function expectSteadyLeader(cluster: LogCluster, members: readonly NodeId[]): Promise<void> {
