@@ -1,6 +1,6 @@
 import type { HostedNode, NodeContext } from '@netsplit/simulator';
 import { warnOnce } from '@netsplit/simulator/parts';
-import { chunkSize } from './world/chunk-size.ts';
+import { chunkSize, LARGEST_CHUNK_BYTES } from './world/chunk-size.ts';
 import { rescueBy } from './world/error-listeners.ts';
 import { jobs, type Rescue } from './world/jobs.ts';
 import type { Launch } from './world/process.ts';
@@ -14,8 +14,8 @@ export type Main = (globals: object, module: (name: string) => unknown) => unkno
 interface Program extends Launch {
   readonly main: Main;
   readonly chunkBytes: number;
-  /** Is told each error that a listener of `process` has taken. */
-  readonly survived: (error: unknown) => void;
+  /** Words an error that a listener of `process` has taken. */
+  readonly toldTaken: (error: unknown) => string;
 }
 
 /**
@@ -34,7 +34,11 @@ export class HostedService implements HostedNode {
     this.#program = program;
     this.#context = context;
     this.#world = new World(context, program);
-    this.#rescue = rescueBy(this.#world.globals.process, program.survived);
+    this.#rescue = rescueBy(this.#world.globals.process, (error) => {
+      const sentence = program.toldTaken(error);
+      context.log(sentence);
+      return sentence;
+    });
   }
 
   get fields(): Readonly<Record<string, unknown>> {
@@ -67,9 +71,15 @@ export class HostedService implements HostedNode {
   }
 
   #run(event: () => void): void {
-    chunkSize.bytes = this.#program.chunkBytes;
+    const { chunkBytes } = this.#program;
+    chunkSize.bytes = chunkBytes;
     try {
       jobs.run(event, this.#rescue);
+    } catch (error) {
+      // The report shows each message as a whole.
+      if (chunkBytes < LARGEST_CHUNK_BYTES)
+        this.#context.log(`chunkBytes is ${chunkBytes}: this service gets its data in pieces`);
+      throw error;
     } finally {
       this.#printRefusals();
     }

@@ -72,13 +72,13 @@ export async function loadService(
     sourceMap ??= new SourceMap(JSON.parse(map) as SourceMapPayload);
     return placeIn(stackOf(error), filename, sourceMap);
   };
-  const survived = warnOfEachPlace(placeOf);
+  const toldTaken = takenErrors(placeOf);
   return {
     codeHash: createHash('sha256').update(script).digest('hex').slice(0, 16),
     create: (context) => {
       const { id, peers } = context;
       return new HostedService(
-        { main, path, env: env({ id, peers }), chunkBytes, survived },
+        { main, path, env: env({ id, peers }), chunkBytes, toldTaken },
         context,
       );
     },
@@ -86,18 +86,17 @@ export async function loadService(
   };
 }
 
-/** A run that passes shows no output, and the error that a listener has taken may still be a bug. */
-function warnOfEachPlace(placeOf: Service['placeOf']): (error: unknown) => void {
+/** Words an error that a listener has taken. It may still be a bug, and a run that passes shows no output: so each place warns once. */
+function takenErrors(placeOf: Service['placeOf']): (error: unknown) => string {
   const warned = new Set<string | undefined>();
   return (error) => {
     const place = placeOf(error);
-    if (warned.has(place)) return;
-    warned.add(place);
-    const where = place === undefined ? '' : ` at ${place}`;
+    const where = place === undefined ? '' : ` from ${place}`;
     const text = error instanceof Error ? error.message : inspect(error);
-    warnOnce(
-      `a service went on after an error${where}, because process has a listener for it: ${text}`,
-    );
+    const sentence = `a listener on process took an error${where}: ${text}`;
+    if (!warned.has(place)) warnOnce(`in a service, ${sentence}`);
+    warned.add(place);
+    return sentence;
   };
 }
 

@@ -1,4 +1,5 @@
 // A network may cut data anywhere. `chunkBytes` shows code that takes a chunk for a whole message.
+import { TraceText, TraceWriter } from '@netsplit/simulator';
 import { expect, test } from 'vitest';
 import { running, serviceOf } from './service-in.ts';
 
@@ -17,6 +18,11 @@ const READERS = `
     request: async () => (await fetch('http://n1', { method: 'POST', body: 'aé€' })).json(),
     response: async () => sizes((await once(http.get('http://n1'), 'response'))[0]),
     fetch: async () => sizes((await fetch('http://n1')).body),
+    async oneByOne() {
+      const [socket, all] = [net.connect(70), []];
+      while (all.length < 6) all.push((await once(socket, 'data'))[0]);
+      return String(Buffer.concat(all));
+    },
     async text() {
       let text = '';
       await once(net.connect(70).setEncoding('utf8').on('data', (data) => (text += data)), 'end');
@@ -38,6 +44,20 @@ test.each(['socket', 'request', 'response', 'fetch'])(
 test('setEncoding joins the bytes of a character', async () => {
   const service = await serviceOf(READERS, { chunkBytes: 1 });
   expect(running(service, { count: 1 }).ask('n1', 'text')).toBe('aé€');
+});
+
+test('callbacks of promises run between two chunks, as between two reads of Node.js', async () => {
+  const service = await serviceOf(READERS, { chunkBytes: 1 });
+  expect(running(service, { count: 1 }).ask('n1', 'oneByOne')).toBe('aé€');
+});
+
+test('the output of a service that fails says that its data was cut', async () => {
+  const text = new TraceText();
+  const service = await serviceOf(`throw new Error('oh no');`, { chunkBytes: 3 });
+  const { simulation } = running(service, { count: 1, record: new TraceWriter(text) });
+  expect(() => simulation.runFor(1)).toThrow('oh no');
+  simulation.close();
+  expect(text.toString()).toContain('chunkBytes is 3');
 });
 
 test.each([0, 1.5, 65_537, '1'])('chunkBytes refuses %j', async (chunkBytes) => {

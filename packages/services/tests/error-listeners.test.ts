@@ -76,7 +76,17 @@ test.each([
   [
     'the listener throws',
     `process.on('uncaughtException', () => { throw new Error('again'); });${THROW}`,
-    'again',
+    'thrown',
+  ],
+  [
+    'the listener for rejections throws',
+    `process.on('unhandledRejection', () => { throw new Error('again'); });${REJECT}`,
+    'rejected',
+  ],
+  [
+    'the listener exits later',
+    `process.on('uncaughtException', () => setTimeout(() => process.exit(1), 5));${THROW}`,
+    /process\.exit\(1\).*service\.ts:3:\d+: thrown/,
   ],
   ['the service exits', `${ON_ERROR}setTimeout(() => process.exit(2), 1);`, 'process.exit(2)'],
   ['a message has no receiver', `${ON_ERROR}setTimeout(() => here.send('n9', 1), 1);`, 'n9'],
@@ -88,7 +98,7 @@ test.each([
     'no time passed',
   ],
 ])('the run ends with the cause if %s', async (_, code, cause) => {
-  expect((await simulated(code)).end).toContain(cause);
+  expect((await simulated(code)).end).toMatch(cause);
 });
 
 test('a run that goes on warns once of each line that threw', async () => {

@@ -7,6 +7,6 @@
  * 3. A message that meets a full queue uses no bandwidth. A property restarts all nodes that recover before it checks its goal.
  * 4. A jump of the clock moves neither a service's timers nor its `performance.now()`, which begins at 0 after a restart. Runs of labs are unchanged.
  * 5. A timer with a positive delay waits at least a microsecond. Before, a delay below half of one was rounded to 0.
- * 6. A service goes on after an error that its listener on `process` takes. Runs of labs are unchanged.
+ * 6. A service goes on after an error that its listener on `process` takes, callbacks run between two chunks of its data, and a signal closes its server. Runs of labs are unchanged.
  */
 export const SIMULATOR_REVISION = 6;

@@ -10,35 +10,44 @@ const endsTheRun = (error: unknown): boolean =>
 
 /**
  * Passes errors that nobody handles to the listeners of `process`, as Node.js does by default.
- * Many listeners only log and exit. The run then ends with the first error, which is the cause.
+ * If a listener exits or fails, the run ends with the first error, which is the cause.
  *
- * @param survived is told each error that a listener has taken
+ * @param survived is told each error that a listener has taken, and returns a sentence about it
  */
-export function rescueBy(process: EventEmitter, survived: (error: unknown) => void): Rescue {
+export function rescueBy(process: EventEmitter, survived: (error: unknown) => string): Rescue {
+  let lastTaken: string | undefined;
   const exception = (error: unknown, origin = 'uncaughtException'): void => {
+    // Many listeners close their server first, and exit in a later event.
+    if (error instanceof ServiceExit && lastTaken !== undefined)
+      error.message += `. Before that, ${lastTaken}`;
     if (endsTheRun(error)) throw error;
-    let isTaken: boolean;
-    try {
+    const isTaken = orThrow(error, () => {
       process.emit('uncaughtExceptionMonitor', error, origin);
-      isTaken = process.emit('uncaughtException', error, origin);
-    } catch (thrown) {
-      throw thrown instanceof ServiceExit ? error : thrown;
-    }
+      return process.emit('uncaughtException', error, origin);
+    });
     if (!isTaken) throw error;
-    survived(error);
+    lastTaken = survived(error);
   };
   const rejection: Rescue['rejection'] = (promise) => {
     const { reason } = promise;
-    if (endsTheRun(reason)) throw reason;
+    if (endsTheRun(reason)) return exception(reason);
     let isTaken: boolean;
     try {
       isTaken = process.emit('unhandledRejection', reason, promise);
     } catch (thrown) {
-      if (thrown instanceof ServiceExit) throw reason;
-      return exception(thrown);
+      return orThrow(reason, () => exception(thrown));
     }
-    if (isTaken) survived(reason);
+    if (isTaken) lastTaken = survived(reason);
     else exception(reason, 'unhandledRejection');
   };
   return { exception, rejection };
+}
+
+/** Throws `first` in place of any error of `call`. */
+function orThrow<Result>(first: unknown, call: () => Result): Result {
+  try {
+    return call();
+  } catch {
+    throw first;
+  }
 }

@@ -246,6 +246,7 @@ export function netOf(connections: Connections, timers: Timers): object {
         else this.emit('listening');
       });
       this.listening = isFree;
+      closeOnAbort(this, args);
       return this;
     }
 
@@ -281,6 +282,15 @@ export function netOf(connections: Connections, timers: Timers): object {
     isIPv4,
     isIPv6,
   };
+}
+
+/** Closes a server when the signal in the arguments of `listen` aborts. */
+export function closeOnAbort(
+  server: EventEmitter & { close(): unknown },
+  [options]: readonly unknown[],
+): void {
+  const stopListening = onAbort(Object(options) as Abortable, () => server.close());
+  server.once('close', stopListening);
 }
 
 /** The host, port and listener in the arguments of `listen` or `connect`, in any of their forms. */

@@ -19,6 +19,7 @@ export abstract class Readable extends EventEmitter {
   readableFlowing: boolean | null = null;
   #unread: Buffer[] = [];
   #hasAll = false;
+  #awaitsRead = false;
   #decoder: StringDecoder | undefined;
   /** Target of a pipe → the function that ends the pipe. */
   readonly #pipes = new Map<Writable, () => void>();
@@ -124,7 +125,9 @@ export abstract class Readable extends EventEmitter {
 
   protected flow(): void {
     this.#wake?.();
-    while (this.readableFlowing === true && this.#take() !== undefined);
+    while (this.readableFlowing === true && !this.#awaitsRead && this.#take() !== undefined) {
+      if (this.#unread.length > 0) this.#awaitRead();
+    }
     if (!this.#hasAll || this.#unread.length > 0 || !this.readable) return;
     this.readableEnded = true;
     this.emit('end');
@@ -141,6 +144,15 @@ export abstract class Readable extends EventEmitter {
   protected reopen(): void {
     this.destroyed = this.readableEnded = this.#hasAll = false;
     this.errored = null;
+  }
+
+  /** The rest of a cut chunk comes with the next read, so callbacks of promises run before it. */
+  #awaitRead(): void {
+    this.#awaitsRead = true;
+    jobs.addTurn(() => {
+      this.#awaitsRead = false;
+      this.flow();
+    });
   }
 
   /** Emits and returns the next chunk, if there is one. As in TCP, a chunk need not end where a write did. */

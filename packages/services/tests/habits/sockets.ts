@@ -2,6 +2,17 @@ import type { Habit } from './habit.ts';
 
 export const SOCKETS: readonly Habit[] = [
   [
+    'a signal closes a server',
+    `for (const server of [net.createServer(), http.createServer()]) {
+       const stop = new AbortController();
+       await once(server.listen({ port: 0, host, signal: stop.signal }), 'listening');
+       stop.abort();
+       await once(server, 'close');
+       seen.push(server.listening);
+     }`,
+    [false, false],
+  ],
+  [
     'a port that is no number throws',
     `net.connect({ host, port: Number(process.env.NONE) });`,
     'ERR_SOCKET_BAD_PORT',

@@ -6,7 +6,7 @@ import type { HttpRequest, HttpResponse } from './http-data.ts';
 import { IncomingMessage } from './http-message.ts';
 import { HttpSocket } from './http-socket.ts';
 import { jobs } from '../jobs.ts';
-import { targetOf } from '../net.ts';
+import { closeOnAbort, targetOf } from '../net.ts';
 import { NotSimulated } from '../promise.ts';
 import { ServerResponse } from './server-response.ts';
 import type { Timers } from '../timers.ts';
@@ -135,6 +135,7 @@ class HttpServer extends EventEmitter {
       if (this.listening) this.emit('listening');
       else this.emit('error', connectionError('EADDRINUSE', `listen on port ${port}:`));
     });
+    closeOnAbort(this, args);
     return this;
   }
 
