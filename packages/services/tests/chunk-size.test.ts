@@ -21,6 +21,7 @@ const READERS = `
     async oneByOne() {
       const [socket, all] = [net.connect(70), []];
       while (all.length < 6) all.push((await once(socket, 'data'))[0]);
+      await once(socket, 'end');
       return String(Buffer.concat(all));
     },
     async text() {

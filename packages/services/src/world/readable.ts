@@ -123,12 +123,13 @@ export abstract class Readable extends EventEmitter {
     else if (bytes.length > 0) this.#unread.push(bytes);
   }
 
-  protected flow(): void {
+  /** @param isRest whether it passes on the rest of a cut chunk */
+  protected flow(isRest = false): void {
     this.#wake?.();
     while (this.readableFlowing === true && !this.#awaitsRead && this.#take() !== undefined) {
-      if (this.#unread.length > 0) this.#awaitRead();
+      if (isRest || this.#unread.length > 0) this.#awaitRead();
     }
-    if (!this.#hasAll || this.#unread.length > 0 || !this.readable) return;
+    if (!this.#hasAll || this.#awaitsRead || this.#unread.length > 0 || !this.readable) return;
     this.readableEnded = true;
     this.emit('end');
     this.afterEnd();
@@ -146,12 +147,12 @@ export abstract class Readable extends EventEmitter {
     this.errored = null;
   }
 
-  /** The rest of a cut chunk comes with the next read, so callbacks of promises run before it. */
+  /** The rest of a cut chunk, and the end after it, each come with a read of their own. Callbacks of promises run in between. */
   #awaitRead(): void {
     this.#awaitsRead = true;
     jobs.addTurn(() => {
       this.#awaitsRead = false;
-      this.flow();
+      this.flow(true);
     });
   }
 
