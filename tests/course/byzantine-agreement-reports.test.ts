@@ -81,6 +81,20 @@ const MISTAKES: readonly [name: string, id: string, Edit, sentence: string, advi
     'the primary of its own view',
   ],
   [
+    'a majority on every level needs more than half of all lieutenants',
+    'A6',
+    ['oral-general.ts', '> orders.length)', '> 6)'],
+    'which gives attack',
+    'a longer path has fewer votes',
+  ],
+  [
+    'execution stops at a null request',
+    'D5',
+    [NORMAL, 'this.committed.has(', 'this.committed.get('],
+    'has sent no reply',
+    'Number 6 has the null request',
+  ],
+  [
     'a lieutenant passes on the commander’s order for every path',
     'A6',
     ['oral-general.ts', 'order: this.received(path)', 'order: this.received([COMMANDER])'],
@@ -677,6 +691,11 @@ it.each([
   ['A12', 'path-key-without-separator', /the path \["", g1\].*separator/],
   ['D20', 'same-text-keeps-state', /go on from all of it/],
   ['E12', 'empty-coin-spent-twice', /two payments of the coin "".*falsy/],
+  ['A9', 'early-order-dropped', /Keep an order that comes before its round/],
+  ['C12', 'copy-takes-a-number', /the number 2 to a copy.*among your pre-prepares/],
+  ['D24', 'commit-dropped-between-views', /commits of s1 and s4.*while s3 waited for the new-view/],
+  ['D25', 'repeated-reply-resets-timeout', /not when you repeat a reply/],
+  ['E3', 'coins-of-own-chain', /two chains spends the coin "gold" once.*its own ancestors only/],
   ['E12', 'own-name-is-known', /names m1 as its miner/],
 ])('%s leads to the cause of the mutant %s', async (id, mutant, said) => {
   const labDir = join(import.meta.dirname, '../../labs/byzantine-agreement');

@@ -187,7 +187,7 @@ const twoTraitors = battleTest('general-oral', {
   title: 'seven generals agree although two traitors work together',
   reading: ORAL,
   guide:
-    'Take a majority for each path, from the longest paths up. One majority of all messages, or of the second round alone, is not enough.',
+    'Take a majority for each path, from the longest paths up. One majority of all messages, or of the second round alone, is not enough. A majority is more than half of that path’s votes, and a longer path has fewer votes.',
   battles: [
     { generals: 7, order: 'attack', traitors: ['g6', 'g7'] },
     ...[1, 2, 3, 4].map((attackers) => ({

@@ -95,6 +95,28 @@ async function expectReplyToClient(subject: Subject<Pbft>): Promise<void> {
   );
 }
 
+/** Each retry of a slow request reaches the primary from the client and from every backup. */
+async function expectOneNumber(subject: Subject<Pbft>): Promise<void> {
+  const primary = await new Solo(subject, 's1').getsFrom('s4', A);
+  primary.expectSent(
+    { kind: 'pre-prepare' },
+    'it is the primary, and s4 has passed a valid request on to it',
+    'The primary proposes a new request whoever has sent it: the client may be unable to reach the primary. `from` only decides whether a backup passes the request on.',
+  );
+  const first = proposal(1, A);
+  for (const votes of [[], prepares(first, 's2', 's3')]) {
+    await primary.gets(...votes, A);
+    await primary.getsFrom('s4', A);
+  }
+  const second = primary.sent({ kind: 'pre-prepare', sequence: 2 });
+  primary.cluster.expect(
+    second === undefined,
+    's1 gave the number 2 to a copy of "a", although that request has the number 1 and waits for its commits',
+    second,
+    'Before you give a request a number, look for it among your pre-prepares. The service’s state knows only executed requests. Otherwise each retry, and each copy that a traitor sends, costs another three phases.',
+  );
+}
+
 const RETURNS = 10;
 
 const passedOn = labTest<Pbft>({
@@ -114,11 +136,7 @@ const passedOn = labTest<Pbft>({
       relays().at(-1),
     );
 
-    (await new Solo(subject, 's1').getsFrom('s4', A)).expectSent(
-      { kind: 'pre-prepare' },
-      'it is the primary, and s4 has passed a valid request on to it',
-      'The primary proposes a new request whoever has sent it: the client may be unable to reach the primary. `from` only decides whether a backup passes the request on.',
-    );
+    await expectOneNumber(subject);
     // The rules object if the primary gives this request a number.
     await new Solo(subject, 's1').getsFrom('s4', forged(A));
 

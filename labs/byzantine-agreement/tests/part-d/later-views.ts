@@ -118,6 +118,28 @@ async function expectVoteToOutlastExecution(subject: Subject<Pbft>): Promise<voi
   );
 }
 
+/** The new-view is slow, so all three phases of number 1 overtake it. They come before or after s3 asks for the view. */
+async function expectOvertakingPhases(subject: Subject<Pbft>): Promise<void> {
+  const early = phases(proposal(1, A, 1));
+  for (const [messages, when] of [
+    [[...early, ...TWO], 'before s3 asked for that view'],
+    [[...TWO, ...early], 'while s3 waited for the new-view'],
+  ] as const) {
+    const backup = await new Solo(subject, 's3').gets(...messages, EMPTY);
+    for (const [kind, held] of [
+      ['prepare', 'The pre-prepare'],
+      ['commit', 'The prepare of s4'],
+      ['reply', 'The commits of s1 and s4'],
+    ] as const) {
+      backup.expectSent(
+        { kind },
+        `view 1 has begun. ${held} for number 1 of that view came ${when}`,
+        'Keep the pre-prepares, prepares and commits of a view that has not begun, also during the view change. They will not come again. Handle them when you enter the view.',
+      );
+    }
+  }
+}
+
 const ofLaterViews = labTest<Pbft>({
   id: 'D24',
   title: 'a message for a later view is kept, and judged by that view',
@@ -188,6 +210,7 @@ const ofLaterViews = labTest<Pbft>({
     await expectTwoEarlyViews(subject);
     await expectVoteToOutlastExecution(subject);
     await expectSevenPrimaries(subject);
+    await expectOvertakingPhases(subject);
   },
 });
 

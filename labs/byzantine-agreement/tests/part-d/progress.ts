@@ -148,7 +148,7 @@ const badPrimaries = labTest<Pbft>({
   title: 'the service outlives primaries that are silent, lie or equivocate',
   reading: VIEW_CHANGES,
   guide:
-    'Follow one request: the client retries, the backups time out, the next primary sends its new-view, and then gives the waiting request a number.',
+    'Follow one request: the client retries, the backups time out, the next primary sends its new-view, and then gives the waiting request a number. If that primary is silent too, the timer for its new-view must fire: neither a retry nor a further view-change may set that timer again.',
   run: async (subject) => {
     await append(replicas(subject, { faults: [silent('s1', 135)] }), 'abcdefghij', EVENTUALLY_MS);
     const garbles: Fault = {

@@ -1,6 +1,6 @@
 // A backup's timer over several requests and views. Each wait is the handout's bound: twice the timeout.
 
-import { type LabTest, labTest } from '@netsplit/harness';
+import { type LabTest, labTest, type Subject } from '@netsplit/harness';
 import type { Pbft } from '../../contract.ts';
 import { VIEW_TIMEOUT_MS } from '../../given.ts';
 import { DELAY_NOT_TIME, LATE_START_MS } from '../late-start.ts';
@@ -8,6 +8,7 @@ import { LIVENESS } from '../readings.ts';
 import { Solo } from '../replicas.ts';
 import {
   B,
+  certificate,
   checkpoints,
   letter,
   newView,
@@ -134,6 +135,24 @@ const everyView = labTest<Pbft>({
   },
 });
 
+/** A traitor can repeat an old request at any time. If that shortens the timeout, no view lasts on a slow network. */
+async function expectTimeoutToOutlastReplies(subject: Subject<Pbft>): Promise<void> {
+  const asking = (view: number) =>
+    ['s1', 's2', 's4'].map((by) => viewChange(by, view, [certificate(nth(1))]));
+  const backup = await new Solo(subject, 's3').gets(...phases(nth(1)), B);
+  for (const view of [1, 3, 4]) await backup.gets(...asking(view), letter(1));
+  await backup.gets(newView(4, asking(4), [proposal(1, letter(1), 4)]), letter(1), B);
+  // Half the timeout is enough, as in the other scenes.
+  await backup.cluster.runFor(3 * VIEW_TIMEOUT_MS);
+  const hasty = backup.sent({ kind: 'view-change', view: 5 });
+  backup.cluster.expect(
+    hasty === undefined,
+    `s3 gave up view 4 long before its timeout of ${8 * VIEW_TIMEOUT_MS} ms. Since its last execution, it has joined three view changes, repeated a reply to c1 and entered view 4`,
+    hasty,
+    'Set the timeout back only when you execute a request, not when you repeat a reply or enter a view. A traitor can send an old request at any time.',
+  );
+}
+
 export const fullTime = labTest<Pbft>({
   id: 'D25',
   title: 'a backup gives each request and each view its full time',
@@ -200,6 +219,7 @@ export const fullTime = labTest<Pbft>({
       early,
       'Double the timeout also when you join f + 1 others, not only when your own timer fires.',
     );
+    await expectTimeoutToOutlastReplies(subject);
   },
 });
 

@@ -156,7 +156,7 @@ const newPrimary = labTest<Pbft>({
       primary.expectSent(
         { kind: 'reply', result: 'abcdbf' },
         'its new-view proves checkpoint 4, and numbers 5 to 7 have committed',
-        'The primary enters its view like a backup: it makes min-s stable, takes that state, and collects the votes for all of O. The prepares of s1 count, because s1 is a backup in view 2.',
+        'The primary enters its view like a backup: it makes min-s stable, takes that state, and collects the votes for all of O. The prepares of s1 count, because s1 is a backup in view 2. Number 6 has the null request: it commits like any other, and execution goes on after it.',
       );
       primary.expectSent(
         { kind: 'pre-prepare', sequence: 8 },

@@ -13,6 +13,8 @@ const ADVICE = {
     'A block counts only if it has its proof of work, its parent counts, and the chain before it has not spent its coin. Check every block, also one that you have asked for, or that names you as its miner.',
   mostWork:
     "Keep every block with a proof, also before its parent comes. Compare chains by the sum of their work, and output 'adopts' for a new tip.",
+  ownChain:
+    'Check a block’s coin against its own ancestors only. A payment on another branch does not count, even if that branch is your present chain.',
   waiting:
     "Keep every block that waits, however many there are. When a block joins a chain, try all blocks that wait for it, and all that wait for those. Go on after an invalid one. Output 'adopts' for the one whose chain has the greatest sum of work.",
   confirmations:
@@ -39,7 +41,7 @@ class Ledger {
   /** The valid chains by their last block's hash, the oldest block first. */
   readonly #chains = new Map<string, readonly Block[]>([[GENESIS, []]]);
   #tip = GENESIS;
-  #mostWork = 0;
+  #best: readonly Block[] = [];
   /** The last block of the best chain came before one of its ancestors. */
   #hasBestWaited = false;
   /** The block of the latest event let a waiting block be checked, which was invalid. */
@@ -68,7 +70,12 @@ class Ledger {
       return [`${stays}, whose last block had to wait for an ancestor`, ADVICE.waiting];
     if (this.#hasRefusedWaiting)
       return [`${stays}. An invalid block had waited for that chain`, ADVICE.refused];
-    return [stays, ADVICE.mostWork];
+    const coin = this.#best.at(-1)?.payment?.coin;
+    if (placeOf(coin, this.#chain) === -1) return [stays, ADVICE.mostWork];
+    return [
+      `${stays}. Each of the two chains spends the coin ${JSON.stringify(coin)} once`,
+      `${ADVICE.ownChain} ${ADVICE.mostWork}`,
+    ];
   }
 
   get #chain(): readonly Block[] {
@@ -77,6 +84,10 @@ class Ledger {
 
   get #work(): number {
     return workOf(this.#chain);
+  }
+
+  get #mostWork(): number {
+    return workOf(this.#best);
   }
 
   #learn(block: Block, hasWaited = false): void {
@@ -89,8 +100,10 @@ class Ledger {
     }
     const chain = [...(this.#chains.get(block.parent) ?? []), block];
     this.#chains.set(hash, chain);
-    if (workOf(chain) > this.#mostWork) this.#hasBestWaited = hasWaited;
-    this.#mostWork = Math.max(this.#mostWork, workOf(chain));
+    if (workOf(chain) > this.#mostWork) {
+      this.#best = chain;
+      this.#hasBestWaited = hasWaited;
+    }
     for (const other of this.#seen.values()) if (other.parent === hash) this.#learn(other, true);
   }
 
