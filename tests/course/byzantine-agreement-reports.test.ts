@@ -88,6 +88,17 @@ const MISTAKES: readonly [name: string, id: string, Edit, sentence: string, advi
     'a longer path has fewer votes',
   ],
   [
+    'a retry sets the timer for the new-view again',
+    'D10',
+    [
+      'replica.ts',
+      'if (this.isChanging) return;',
+      "if (this.isChanging) return this.awaitsNewView ? this.setTimer('view', this.timeoutMs) : undefined;",
+    ],
+    'has got no new-view',
+    'neither stop it nor set it again',
+  ],
+  [
     'execution stops at a null request',
     'D5',
     [NORMAL, 'this.committed.has(', 'this.committed.get('],

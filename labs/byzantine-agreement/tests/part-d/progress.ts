@@ -1,5 +1,6 @@
 import {
   clusterProperty,
+  explainedTest,
   holds,
   type LabTest,
   labTest,
@@ -11,6 +12,7 @@ import {
 import type { Fault, NodeId } from '@netsplit/simulator';
 import type { Pbft } from '../../contract.ts';
 import { VIEW_TIMEOUT_MS } from '../../given.ts';
+import { overdueView } from '../causes/overdue-view.ts';
 import { DELAY_NOT_TIME, LATE_START_MS } from '../late-start.ts';
 import { pbftRules } from '../pbft-rules.ts';
 import { LIVENESS, VIEW_CHANGES } from '../readings.ts';
@@ -148,7 +150,7 @@ const badPrimaries = labTest<Pbft>({
   title: 'the service outlives primaries that are silent, lie or equivocate',
   reading: VIEW_CHANGES,
   guide:
-    'Follow one request: the client retries, the backups time out, the next primary sends its new-view, and then gives the waiting request a number. If that primary is silent too, the timer for its new-view must fire: neither a retry nor a further view-change may set that timer again.',
+    'Follow one request: the client retries, the backups time out, the next primary sends its new-view, and then gives the waiting request a number.',
   run: async (subject) => {
     await append(replicas(subject, { faults: [silent('s1', 135)] }), 'abcdefghij', EVENTUALLY_MS);
     const garbles: Fault = {
@@ -275,7 +277,7 @@ const eventuallyLive = clusterProperty<Pbft>({
 export const partDProgress: readonly LabTest[] = [
   timers,
   joining,
-  badPrimaries,
+  explainedTest(badPrimaries, overdueView),
   slowNetwork,
   alwaysSafe,
   eventuallyLive,
