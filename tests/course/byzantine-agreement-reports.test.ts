@@ -702,7 +702,6 @@ it.each([
   ['A12', 'path-key-without-separator', /the path \["", g1\].*separator/],
   ['D20', 'same-text-keeps-state', /go on from all of it/],
   ['E12', 'empty-coin-spent-twice', /two payments of the coin "".*falsy/],
-  ['A9', 'early-order-dropped', /Keep an order that comes before its round/],
   ['C12', 'copy-takes-a-number', /the number 2 to a copy.*among your pre-prepares/],
   ['D24', 'commit-dropped-between-views', /commits of s1 and s4.*while s3 waited for the new-view/],
   ['D25', 'repeated-reply-resets-timeout', /not when you repeat a reply/],

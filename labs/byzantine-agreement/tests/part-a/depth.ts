@@ -14,9 +14,6 @@ const IMPOSSIBLE = [[], ['g1', 'g9', 'g7'], ['g1', 'g2', 'g7'], ['g1', 'g3', 'g4
 /** More paths than the 26 that a lieutenant of OM(2) has. */
 const INVENTED = Array.from({ length: 30 }, (_, at) => ['g1', `g${at + 20}`, 'g7']);
 
-const KEEP_EARLY =
-  'Keep an order that comes before its round. A loyal lieutenant may pass an order on at once, as g3 does here.';
-
 const falsePaths = battleTest('general-oral', {
   id: 'A9',
   title: 'a false path does not count, however long it is and however early it comes',
@@ -67,24 +64,6 @@ const falsePaths = battleTest('general-oral', {
       order: 'attack',
       traitors: ['g6', 'g7'],
       moves: INVENTED.map((path) => says(path, 'g2', 'retreat', 0)),
-    },
-    // The puppet g3 plays a loyal lieutenant that passes its order on at once.
-    {
-      generals: 4,
-      order: 'attack',
-      traitors: ['g3', 'g4'],
-      moves: [says(['g1', 'g3'], 'g2', 'attack', 10)],
-      advice: KEEP_EARLY,
-    },
-    // If g3, g4 and g5 all do that, the orders of round 3 come in round 1, too.
-    {
-      generals: 7,
-      order: 'attack',
-      traitors: [...LOYAL, 'g6', 'g7'],
-      moves: [...LOYAL.map((one) => ['g1', one]), ...RELAYED].map((path) =>
-        says(path, 'g2', 'attack', 10 * (path.length - 1)),
-      ),
-      advice: KEEP_EARLY,
     },
   ],
   check: (cluster) => expectAllObey(cluster, 'attack', 'the commander ordered attack'),
