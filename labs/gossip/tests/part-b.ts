@@ -557,7 +557,7 @@ async function meetLateCertificates(subject: Subject<AntiEntropy>): Promise<void
       false,
       `${wasToEnd}. It came to ${act.node} after that, by a message that was late, and at ${act.atMs} ms ${act.node} told ${act.to} of it: so it would go round for ever`,
       act,
-      'What arrives may have been under way for long. When you take a certificate, look at once whether its time is over: it cancels what is older, and goes round no more.',
+      'What arrives may have been under way for long. When you take a certificate, look at once whether its time is over: it cancels what is older, and goes round no more. Count that time from the activatedMs with which it came: its arrival does not set activatedMs anew.',
     );
   }
 }

@@ -1,9 +1,10 @@
 // Part B: a dormant certificate awakens at sites that only pull, and its new activation reaches the other retention sites.
 
-import { labTest, type LabTest, type Subject } from '@netsplit/harness';
+import { labTest, type LabTest, type StallCause, type Subject } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { AntiEntropy } from '../../contract.ts';
 import { ACTIVE_MS, DORMANT_MS } from '../../given.ts';
+import { whyNotRetainedAnew } from '../causes/later-activation.ts';
 import { RULES_OF_REPLICAS } from '../replica-rules.ts';
 import {
   changes,
@@ -15,17 +16,10 @@ import {
   write,
 } from '../replicas.ts';
 import { cycles } from '../sites.ts';
+import { connectOnly, updateLate } from './meetings.ts';
 import { meetTwoActivations } from './two-activations.ts';
 
 const reading = { work: 'demers-1987', section: 'Dormant Death Certificates' };
-
-function connectOnly(cluster: Replicas, ...sites: readonly NodeId[]): void {
-  cluster.heal();
-  cluster.partition(
-    sites,
-    ...cluster.nodes.filter((one) => !sites.includes(one)).map((one) => [one]),
-  );
-}
 
 /** s1 deletes "tea" while s4 and s5 are cut off with their copies. Returns when the certificate is dormant. */
 async function twoOldCopies(
@@ -45,12 +39,43 @@ async function twoOldCopies(
   return { cluster, retainedBy: 'retainedBy' in answer ? answer.retainedBy : [] };
 }
 
-async function cancels(cluster: Replicas, retainer: NodeId, holder: NodeId): Promise<void> {
+async function cancels(
+  cluster: Replicas,
+  retainer: NodeId,
+  holder: NodeId,
+  cause?: () => StallCause<AntiEntropy> | undefined,
+): Promise<void> {
   connectOnly(cluster, retainer, holder);
   await cluster.runUntil(() => lastChange(cluster, holder, 'tea')?.data.value === null, {
     withinMs: cycles(90),
     what: `the dormant certificate of ${retainer} cancels the old copy of "tea" that ${holder} has`,
+    ...(cause && { cause }),
   });
+}
+
+/** s1 awakens the certificate. Another retention site hears of that, and meets an old copy when the first time is over. */
+async function retainAnew(
+  subject: Subject<AntiEntropy>,
+  seed: number,
+  hears: 'in time' | 'late',
+): Promise<void> {
+  for (let run = 0; run < 3; run++) {
+    const { cluster, retainedBy } = await twoOldCopies(subject, seed + run);
+    const other = retainedBy.find((site) => site === 's2' || site === 's3');
+    // By chance, only sites that are cut off may retain the certificate beside s1.
+    if (other === undefined) continue;
+    const firstTimeEndsMs = cluster.nowMs + DORMANT_MS;
+    await cluster.runFor(DORMANT_MS / 2);
+    connectOnly(cluster, 's1', 's4');
+    await cluster.runUntil(() => cluster.outputs('awakened').length > 0, {
+      withinMs: cycles(60),
+      what: 'the old copy of "tea" that s4 has awakens the certificate of s1',
+    });
+    if (hears === 'in time') connectOnly(cluster, 's1', 's2', 's3', 's4');
+    else if ((await updateLate(cluster, 's1', other)) === undefined) continue;
+    await cluster.runFor(Math.max(0, firstTimeEndsMs - cluster.nowMs));
+    return cancels(cluster, other, 's5', () => whyNotRetainedAnew(cluster, other));
+  }
 }
 
 export const awakenings: readonly LabTest[] = [
@@ -74,23 +99,8 @@ export const awakenings: readonly LabTest[] = [
     guide: () =>
       'Of two certificates with the same stamp, the one that was activated later is newer. A retention site takes it in place of its dormant one. It counts ACTIVE_MS and DORMANT_MS from that activation, not from the stamp.',
     run: async (subject, { seed }) => {
-      for (let run = 0; run < 3; run++) {
-        const { cluster, retainedBy } = await twoOldCopies(subject, seed + run);
-        const other = retainedBy.find((site) => site === 's2' || site === 's3');
-        // By chance, only sites that are cut off may retain the certificate beside s1.
-        if (other === undefined) continue;
-        const firstTimeEndsMs = cluster.nowMs + DORMANT_MS;
-        await cluster.runFor(DORMANT_MS / 2);
-        connectOnly(cluster, 's1', 's4');
-        await cluster.runUntil(() => cluster.outputs('awakened').length > 0, {
-          withinMs: cycles(60),
-          what: 'the old copy of "tea" that s4 has awakens the certificate of s1',
-        });
-        connectOnly(cluster, 's1', 's2', 's3', 's4');
-        await cluster.runFor(firstTimeEndsMs - cluster.nowMs);
-        await cancels(cluster, other, 's5');
-        break;
-      }
+      await retainAnew(subject, seed, 'in time');
+      await retainAnew(subject, seed, 'late');
       await meetTwoActivations(subject);
     },
   }),

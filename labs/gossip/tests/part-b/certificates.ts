@@ -184,25 +184,41 @@ const retentionSitesAreDrawn = labTest<AntiEntropy>({
   guide:
     'Draw the other retention sites anew for each deletion: sample(this.random, this.peers, RETENTION_SITES - 1). Otherwise a few sites store all certificates.',
   run: async (subject, { seed }) => {
-    const cluster = replicas(subject, 8, {
+    const keys = Array.from({ length: DELETIONS }, (_, number) => `k${number}`);
+    await drawRetentionSites(subject, seed, keys, `${DELETIONS} keys`);
+    await drawRetentionSites(
+      subject,
       seed,
-      invariants: [...RULES_OF_REPLICAS, enoughSitesRetainIt],
-    });
-    for (let number = 0; number < DELETIONS; number++) cluster.request('s1', remove(`k${number}`));
-    await cluster.runFor(1);
-    const drawn = cluster.operations.map((operation) => {
-      stampOf(cluster, operation);
-      const { response } = operation;
-      return response?.kind === 'deleted' ? response.retainedBy.toSorted().join(', ') : '';
-    });
-    // There are 21 pairs of peers. Sixty draws give the same pair with a probability of 21 to the power of -59.
-    cluster.expect(
-      new Set(drawn).size > 1,
-      `s1 deleted ${DELETIONS} keys, and the same sites retain all certificates: ${drawn[0] || 'none'}`,
-      cluster.operations.at(-1),
+      keys.map(() => 'tea'),
+      `the same key ${DELETIONS} times`,
     );
   },
 });
+
+async function drawRetentionSites(
+  subject: Subject<AntiEntropy>,
+  seed: number,
+  keys: readonly string[],
+  what: string,
+): Promise<void> {
+  const cluster = replicas(subject, 8, {
+    seed,
+    invariants: [...RULES_OF_REPLICAS, enoughSitesRetainIt],
+  });
+  for (const key of keys) cluster.request('s1', remove(key));
+  await cluster.runFor(1);
+  const drawn = cluster.operations.map((operation) => {
+    stampOf(cluster, operation);
+    const { response } = operation;
+    return response?.kind === 'deleted' ? response.retainedBy.toSorted().join(', ') : '';
+  });
+  // There are 21 pairs of peers. Sixty draws give the same pair with a probability of 21 to the power of -59.
+  cluster.expect(
+    new Set(drawn).size > 1,
+    `s1 deleted ${what}, and the same sites retain all certificates: ${drawn[0] || 'none'}`,
+    cluster.operations.at(-1),
+  );
+}
 
 export const certificates: readonly LabTest[] = [
   lateCertificateCancels,

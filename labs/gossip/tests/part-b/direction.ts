@@ -7,7 +7,9 @@ import type { Direction } from '../../given.ts';
 import { RULES_OF_REPLICAS } from '../replica-rules.ts';
 import {
   dropContactsOf,
+  lastChange,
   read,
+  remove,
   replicas,
   resolveBy,
   text,
@@ -35,6 +37,7 @@ export const theCallerDecides = labTest<AntiEntropy>({
       cluster.request('s2', { kind: 'resolve', direction: other });
       const [giver, taker] = direction === 'push' ? ['s1', 's2'] : ['s2', 's1'];
       cluster.request(giver, write('tea', 'green'));
+      cluster.request(taker, remove('milk'));
       await cluster.runFor(cycles(3));
       const value = await read(cluster, taker, 'tea');
       const stop = whyNoUpdate(cluster, direction);
@@ -43,6 +46,13 @@ export const theCallerDecides = labTest<AntiEntropy>({
         `s1 resolves by ${direction} and s2 by ${other}. Only s1 begins contacts: after two of them ${taker} finds ${text(value)} for "tea", not "green"${stop === undefined ? '' : `. ${stop.sentence}`}`,
         stop?.at ?? cluster.delivered(({ message }) => message.kind === 'update').at(-1),
         stop?.advice,
+      );
+      const against = lastChange(cluster, giver, 'milk');
+      cluster.expect(
+        against === undefined,
+        `only s1 begins contacts, and it resolves by ${direction}. Still the certificate of "milk" went from ${taker} to ${giver}`,
+        against,
+        'A certificate goes only in the direction of the contact, like an item. Give no entry in a pull, and want none in a push.',
       );
       const { at, asked } = lastCompare(cluster, 's2');
       cluster.expect(

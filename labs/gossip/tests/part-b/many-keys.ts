@@ -10,6 +10,7 @@ import { stampOf, text, write, type Replicas } from '../replicas.ts';
 import { enoughSitesRetainIt } from './retention-sites.ts';
 import { PUNCTUATED } from '../several-parts/punctuated.ts';
 import { cycles, names } from '../sites.ts';
+import { expectUnchangedCertificates } from './unchanged-certificates.ts';
 import { awakenOddKeys, pullALargeCopy } from './unusual-keys.ts';
 import { loseMessages, overtakeAnItem } from './missed-items.ts';
 
@@ -200,23 +201,7 @@ const retentionSitesStay = labTest<AntiEntropy>({
         advice: 'First make B6 and B20 pass.',
       }),
     });
-    const drawn = new Map<string, string>();
-    for (const { request, response } of cluster.operations) {
-      if (request.kind !== 'delete' || response?.kind !== 'deleted') continue;
-      drawn.set(request.key, response.retainedBy.toSorted().join(', '));
-    }
-    for (const act of cluster.sent()) {
-      if (act.message.kind !== 'update') continue;
-      for (const entry of act.message.entries) {
-        if (entry.kind === 'item') continue;
-        const sites = entry.retainedBy.toSorted().join(', ');
-        cluster.expect(
-          sites === drawn.get(entry.key),
-          `the deletion of "${entry.key}" named the retention sites ${drawn.get(entry.key)}, and ${act.node} sent its certificate with ${sites || 'none'}`,
-          act,
-        );
-      }
-    }
+    expectUnchangedCertificates(cluster);
   },
 });
 

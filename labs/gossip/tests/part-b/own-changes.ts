@@ -15,6 +15,9 @@ const TURNS = [
   ['s2', write('tea', 'white')],
 ] as const;
 
+/** A site may add 1 to the clock as well, or round it up. */
+const SPARE_MS = 2;
+
 export const ownChanges = labTest<AntiEntropy>({
   id: 'B33',
   title: 'a stamp names its site and exceeds the one before, and each site outputs an item once',
@@ -32,6 +35,12 @@ export const ownChanges = labTest<AntiEntropy>({
         `${node} was asked to ${request.kind} "tea", and gave that change the stamp ${stampText(stamp)}, which names another site`,
         asked,
         'A new stamp has site: this.id, whichever site made the entry that it replaces. Otherwise two sites can give one stamp to different values, and their copies never agree.',
+      );
+      cluster.expect(
+        stamp.time <= cluster.nowMs + SPARE_MS,
+        `at ${cluster.nowMs - 1} ms ${node} gave a change of "tea" the stamp ${stampText(stamp)}, although no earlier stamp was ahead of the clock. So this change wins against later ones of other sites`,
+        asked,
+        'The time of a stamp is the greater of two numbers: this.now(), and one more than the time of the entry that it replaces. Add nothing else to it.',
       );
       await cluster.runUntil(() => allAgree(cluster), {
         withinMs: cycles(5),

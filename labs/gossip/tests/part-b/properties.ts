@@ -195,6 +195,8 @@ const inEveryRun = clusterExploration<AntiEntropy>({
       {
         kind: 'always',
         name: 'two sites with the same stamp have the same value',
+        advice:
+          'Look at the entry that the last request replaced: the new stamp must be greater than every stamp that this site has had for the key. If an older entry had come back, compare each entry of an update with yours when it arrives, and take only a newer one. An update may arrive late or twice.',
         holds: ({ histories }) => {
           const values = new Map<string, string | null>();
           for (const { stamp, value } of Object.values(histories).flatMap(changesOf)) {

@@ -13,6 +13,7 @@ import {
   type Replicas,
 } from '../replicas.ts';
 import { cycles } from '../sites.ts';
+import { connectOnly, updateLate } from './meetings.ts';
 import { delay, pair } from './pairs.ts';
 
 export async function deleteTwice(subject: Subject<AntiEntropy>): Promise<void> {
@@ -25,6 +26,7 @@ export async function deleteTwice(subject: Subject<AntiEntropy>): Promise<void> 
     }
   }
   await hearOfALaterDeletion(subject);
+  await hearLateOfALaterDeletion(subject);
 }
 
 async function atTheSameMoment(cluster: Replicas): Promise<void> {
@@ -79,16 +81,25 @@ async function overADormantCertificate(
   );
 }
 
-/** The certificate of s2 replaces the dormant one of s1. Only the later one cancels the item of s3. */
-async function hearOfALaterDeletion(subject: Subject<AntiEntropy>): Promise<void> {
+/** All three sites are cut off. s1 deletes "tea", s3 writes it, and s2 deletes it. Only the later certificate cancels the item. */
+async function writeBetweenDeletions(
+  subject: Subject<AntiEntropy>,
+  againMs: number,
+): Promise<Replicas> {
   // The invariants would object sooner, with advice that does not name the dormant certificate.
   const cluster = replicas(subject, 3);
-  const againMs = ACTIVE_MS + cycles(2.5);
   cluster.partition(['s1'], ['s2'], ['s3']);
   cluster.request('s1', remove('tea'), { atMs: cycles(0.5) });
   cluster.request('s3', write('tea', 'black'), { atMs: cycles(1.5) });
   cluster.request('s2', remove('tea'), { atMs: againMs });
   await cluster.runFor(againMs);
+  return cluster;
+}
+
+/** The certificate of s2 replaces the dormant one of s1. */
+async function hearOfALaterDeletion(subject: Subject<AntiEntropy>): Promise<void> {
+  const againMs = ACTIVE_MS + cycles(2.5);
+  const cluster = await writeBetweenDeletions(subject, againMs);
   for (const [giver, taker, away] of [
     ['s2', 's1', 's3'],
     ['s1', 's3', 's2'],
@@ -108,6 +119,24 @@ async function hearOfALaterDeletion(subject: Subject<AntiEntropy>): Promise<void
       }),
     });
   }
+}
+
+/** The certificate of s2 reaches s1 only after its time. */
+async function hearLateOfALaterDeletion(subject: Subject<AntiEntropy>): Promise<void> {
+  const cluster = await writeBetweenDeletions(subject, cycles(2.5));
+  const at = await updateLate(cluster, 's2', 's1');
+  if (at === undefined) return;
+  connectOnly(cluster, 's1', 's3');
+  await cluster.runUntil(() => lastChange(cluster, 's3', 'tea')?.data.stamp.site === 's2', {
+    withinMs: cycles(60),
+    what: 's1 cancels the item that s3 wrote between two deletions of "tea"',
+    cause: () => ({
+      sentence: `s1 had a dormant certificate of the first deletion. That of the second came at #${at.event}, after its time`,
+      at,
+      advice:
+        'Compare the stamps before you look at the age. A late certificate replaces an older certificate, as it replaces an older item. Then its retention sites keep it dormant, and an old item awakens it.',
+    }),
+  });
 }
 
 function expectLastDeletion(cluster: Replicas, what: string, advice: string): void {

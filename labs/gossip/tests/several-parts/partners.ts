@@ -11,7 +11,7 @@ import {
 import type { Aggregation, AntiEntropy, Gossip } from '../../contract.ts';
 import type { Manner } from '../../given.ts';
 import { aggregators, newTransfers } from '../aggregators.ts';
-import { replicas } from '../replicas.ts';
+import { replicas, write, type Replicas } from '../replicas.ts';
 import { cycles, isRumour, sites } from '../sites.ts';
 
 const SITES = 4;
@@ -25,6 +25,7 @@ const guide =
 function expectAllChosen<P extends Protocol>(
   cluster: Cluster<P>,
   contacts: readonly SentAct<P>[],
+  advice?: string,
 ): void {
   const { nodes } = cluster;
   for (const node of nodes) {
@@ -34,6 +35,7 @@ function expectAllChosen<P extends Protocol>(
       peer === undefined,
       `${node} has ${nodes.length - 1} peers and began ${own.length} contacts, none of them with ${peer}`,
       own.at(-1),
+      advice,
     );
   }
 }
@@ -139,19 +141,31 @@ export const partnersOfReplicas: LabTest = labTest<AntiEntropy>({
   reading: { work: 'demers-1987', section: 'Basic Techniques: Anti-entropy' },
   guide,
   run: async (subject, { seed }) => {
-    const cluster = replicas(subject, SITES, { seed });
-    await cluster.runFor(cycles(CONTACTS) + 1);
-    const contacts = cluster.sent(({ message }) => message.kind === 'compare');
-    cluster.expect(
-      contacts.length > cluster.nodes.length * (CONTACTS - 1),
-      `in ${CONTACTS} cycles ${SITES} sites began ${contacts.length} contacts in all`,
-      contacts.at(-1),
-      'Each site sends one compare in each cycle, also if its database is empty.',
+    await compareCopies(replicas(subject, SITES, { seed }));
+    const busy = replicas(subject, SITES, { seed });
+    for (let cycle = 0; cycle < CONTACTS; cycle++) {
+      for (const site of busy.nodes)
+        busy.request(site, write(site, `of cycle ${cycle}`), { atMs: cycles(cycle + 0.5) });
+    }
+    await compareCopies(
+      busy,
+      'Each site wrote in each cycle, so each contact found a difference. Draw the next partner anew from all peers, whatever the last contact found: sample(this.random, this.peers, 1).',
     );
-    expectAllChosen(cluster, contacts);
-    expectRepeatedPartners(cluster, contacts);
   },
 });
+
+async function compareCopies(cluster: Replicas, advice?: string): Promise<void> {
+  await cluster.runFor(cycles(CONTACTS) + 1);
+  const contacts = cluster.sent(({ message }) => message.kind === 'compare');
+  cluster.expect(
+    contacts.length > cluster.nodes.length * (CONTACTS - 1),
+    `in ${CONTACTS} cycles ${SITES} sites began ${contacts.length} contacts in all`,
+    contacts.at(-1),
+    'Each site sends one compare in each cycle, also if its database is empty.',
+  );
+  expectAllChosen(cluster, contacts, advice);
+  expectRepeatedPartners(cluster, contacts);
+}
 
 export const partnersOfAggregators: LabTest = labTest<Aggregation>({
   id: 'D18',
