@@ -103,6 +103,32 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
     ['replica.ts', "this.output('awakened', { key, stamp: certificate.stamp });", ''],
   ],
   [
+    'a dormant time that counts from the stamp',
+    'B13',
+    /its checksum changed\. Count ACTIVE_MS/,
+    [
+      'replica.ts',
+      "stageOf(certificate, this.now()) === 'over'",
+      'this.now() >= certificate.stamp.time + 220_000',
+    ],
+  ],
+  [
+    'an ignored activation',
+    'B13',
+    /its checksum stayed the same\. At equal stamps, take/,
+    ['version.ts', '(version.activatedMs ?? 0) > (held.activatedMs ?? 0)', 'false'],
+  ],
+  [
+    'an old item that is taken in silence',
+    'B11',
+    /stands for two values.*take only a newer one/,
+    [
+      'replica.ts',
+      'this.keep(entry);',
+      "this.keep(entry); else if (entry.kind === 'item' && this.entries.get(entry.key)?.kind === 'item') this.entries.set(entry.key, entry);",
+    ],
+  ],
+  [
     'a timer that is not set again',
     'A2',
     /only once.*set it again/,
@@ -998,6 +1024,7 @@ it.for([
 
 it.each([
   ['B5', 'only-recent-changes', /both sent the checksum 0/],
+  ['B13', 'a-late-activation-is-ignored', /when it no longer spread.*arrives after its time/],
   ['B15', 'a-late-certificate-is-no-news', /did not output that change/],
   ['B16', 'a-read-drops-a-dormant-certificate', /Without the read, it does/],
   ['B33', 'exceeds-only-its-own-stamps', /made this stamp itself.*an entry from another site/],
