@@ -1,7 +1,6 @@
-import type { EventEmitter } from 'node:events';
 import { EffectRefused, ValueError } from '@netsplit/simulator';
 import type { Rescue } from './jobs.ts';
-import { ServiceExit } from './process.ts';
+import { type Process, ServiceExit } from './process.ts';
 import { NotSimulated } from './promise.ts';
 
 /** Node.js itself would not have thrown these errors, so no listener gets them. */
@@ -14,7 +13,7 @@ const endsTheRun = (error: unknown): boolean =>
  *
  * @param survived is told each error that a listener has taken, and returns a sentence about it
  */
-export function rescueBy(process: EventEmitter, survived: (error: unknown) => string): Rescue {
+export function rescueBy(process: Process, survived: (error: unknown) => string): Rescue {
   let lastTaken: string | undefined;
   const exception = (error: unknown, origin = 'uncaughtException'): void => {
     // Many listeners close their server first, and exit in a later event.

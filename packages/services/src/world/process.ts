@@ -19,8 +19,13 @@ export interface Launch {
   readonly env: Readonly<Record<string, string>>;
 }
 
+/** The part of `process` that the simulation calls. This module's declarations are published, so they name no type of Node.js. */
+export interface Process {
+  emit(event: string, ...args: unknown[]): boolean;
+}
+
 /** `process`, as a service sees it that is alone on its machine. */
-export function processOf(context: NodeContext, { path, env }: Launch): EventEmitter {
+export function processOf(context: NodeContext, { path, env }: Launch): Process {
   const uptimeMs = stopwatchOn(context);
   const nanoseconds = () => BigInt(Math.round(uptimeMs() * 1e6));
   const hrtime = Object.assign(

@@ -1,7 +1,7 @@
 import { jobs } from './jobs.ts';
 import type { Timers } from './timers.ts';
 
-type Listener = Parameters<EventTarget['addEventListener']>[1];
+type Listener = NonNullable<Parameters<EventTarget['addEventListener']>[1]>;
 
 const guards = new WeakMap<Listener, Listener>();
 
