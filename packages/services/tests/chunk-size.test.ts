@@ -61,6 +61,24 @@ test('the output of a service that fails says that its data was cut', async () =
   expect(text.toString()).toContain('chunkBytes is 3');
 });
 
+test.each(['net.connect(70)', `(await fetch('http://n1')).body`])(
+  'reading many chunks of %s is no endless loop',
+  async (stream) => {
+    const code = `import http from 'node:http'; import net from 'node:net'; import { here } from '@netsplit/services/here';
+      const text = 'x'.repeat(20_000);
+      net.createServer((socket) => socket.end(text)).listen(70);
+      http.createServer((_, response) => response.end(text)).listen(80);
+      here.onRequest(async () => {
+        let bytes = 0;
+        // The pauses stand for a longer text: they reach the limit of callbacks sooner.
+        for await (const chunk of ${stream}) { for (let at = 0; at < 55; at++) await null; bytes += chunk.length; }
+        return bytes;
+      });`;
+    const service = await serviceOf(code, { chunkBytes: 1 });
+    expect(running(service, { count: 1 }).ask('n1', 'go')).toBe(20_000);
+  },
+);
+
 test.each([0, 1.5, 65_537, '1'])('chunkBytes refuses %j', async (chunkBytes) => {
   await expect(serviceOf('', { chunkBytes: chunkBytes as number })).rejects.toThrow(
     /chunkBytes.*from 1 to 65,536/,

@@ -1,6 +1,9 @@
 /** More callbacks than this in one event mean an endless loop that waits for nothing. */
 const MOST_JOBS = 1_000_000;
 
+/** Reading a chunk takes a few callbacks, and the service may wait for more. */
+const JOBS_FOR_A_CHUNK = 100;
+
 const ENDLESS = `${MOST_JOBS.toLocaleString('en')} callbacks ran and no time passed: a loop waits for nothing`;
 
 /** A rejected promise without a handler. */
@@ -42,6 +45,11 @@ class Jobs {
   addTurn(turn: () => void): void {
     this.#expectOpen();
     this.#turns.push(turn);
+  }
+
+  /** Raises the limit of callbacks in this turn: a loop over the pieces of cut data has an end. */
+  allowForChunks(count: number): void {
+    this.#count -= count * JOBS_FOR_A_CHUNK;
   }
 
   rejected(promise: Rejected): void {

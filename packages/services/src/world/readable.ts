@@ -162,6 +162,7 @@ export abstract class Readable extends EventEmitter {
     if (all === undefined) return undefined;
     const bytes = all.subarray(0, chunkSize.bytes);
     this.#unread = all.length > bytes.length ? [all.subarray(bytes.length)] : [];
+    if (this.#unread.length > 0) jobs.allowForChunks(1);
     const chunk = this.#decoder?.write(bytes) ?? bytes;
     if (chunk.length === 0) return this.#take();
     this.emit('data', chunk);

@@ -7,7 +7,9 @@ const DONE: Step = { done: true, value: undefined };
 
 /** Queues values for `for await`. */
 export class Steps {
-  readonly #values: unknown[] = [];
+  #values: unknown[] = [];
+  /** The values that go out first, in reverse order: `shift` would copy a long list each time. */
+  #oldest: unknown[] = [];
   readonly #waiting: ((step: Step | PromiseLike<Step>) => void)[] = [];
   readonly #stops: (() => void)[] = [];
   #failure: { readonly error: unknown } | undefined;
@@ -39,7 +41,8 @@ export class Steps {
 
   next(): SimulatedPromise<Step> {
     return new SimulatedPromise<Step>((resolve, reject) => {
-      if (this.#values.length > 0) resolve({ done: false, value: this.#values.shift() });
+      if (this.#oldest.length === 0) [this.#oldest, this.#values] = [this.#values.toReversed(), []];
+      if (this.#oldest.length > 0) resolve({ done: false, value: this.#oldest.pop() });
       else if (!this.#isOver) this.#waiting.push(resolve);
       else if (this.#failure === undefined) resolve(DONE);
       else {

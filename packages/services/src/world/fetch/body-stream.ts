@@ -1,4 +1,5 @@
 import { chunkSize } from '../chunk-size.ts';
+import { jobs } from '../jobs.ts';
 import { NotSimulated, SimulatedPromise } from '../promise.ts';
 import { Steps } from '../steps.ts';
 
@@ -55,6 +56,7 @@ export class BodyStream {
         const bytes = this.take();
         for (let at = 0; at < bytes.length; at += chunkSize.bytes)
           steps.add(new Uint8Array(bytes.subarray(at, at + chunkSize.bytes)));
+        jobs.allowForChunks(Math.floor(bytes.length / chunkSize.bytes));
         steps.end();
       } catch (error) {
         steps.fail(error);
