@@ -79,6 +79,17 @@ test.each(['net.connect(70)', `(await fetch('http://n1')).body`])(
   },
 );
 
+test('the rest of a chunk still comes after an error that a listener on process has taken', async () => {
+  const code = `import net from 'node:net'; import { here } from '@netsplit/services/here';
+    process.on('uncaughtException', () => {});
+    net.createServer((socket) => socket.end('abc')).listen(70);
+    let text = '';
+    net.connect(70).on('data', (data) => { text += data; throw new Error('oh no'); }).on('end', () => here.output('said', text));`;
+  const { simulation, said } = running(await serviceOf(code, { chunkBytes: 1 }), { count: 1 });
+  simulation.runFor(100);
+  expect(said()).toEqual(['abc']);
+});
+
 test.each([0, 1.5, 65_537, '1'])('chunkBytes refuses %j', async (chunkBytes) => {
   await expect(serviceOf('', { chunkBytes: chunkBytes as number })).rejects.toThrow(
     /chunkBytes.*from 1 to 65,536/,

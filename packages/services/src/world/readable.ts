@@ -126,8 +126,14 @@ export abstract class Readable extends EventEmitter {
   /** @param isRest whether it passes on the rest of a cut chunk */
   protected flow(isRest = false): void {
     this.#wake?.();
-    while (this.readableFlowing === true && !this.#awaitsRead && this.#take() !== undefined) {
-      if (isRest || this.#unread.length > 0) this.#awaitRead();
+    try {
+      while (this.readableFlowing === true && !this.#awaitsRead && this.#take() !== undefined) {
+        if (isRest || this.#unread.length > 0) this.#awaitRead();
+      }
+    } catch (error) {
+      // A listener on process may take the error, and the stream then goes on.
+      this.#awaitRead();
+      throw error;
     }
     if (!this.#hasAll || this.#awaitsRead || this.#unread.length > 0 || !this.readable) return;
     this.readableEnded = true;
