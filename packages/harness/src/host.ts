@@ -9,6 +9,9 @@ export { allowSources, importLabFile } from './subject/lab-file.ts';
 // The syntax of a contract, for starters in other languages.
 export { child, children, parse, type SyntaxNode } from './subject/syntax/syntax.ts';
 export { factoryOf } from './contract/given-node.ts';
+// For a host whose loops watch the time themselves.
+export { addCodeToLoops } from './reach/loops.ts';
+export { parseScript } from './reach/script.ts';
 // Failure reports, as in the student's own terminal.
 export { reportFailure, type ReportOptions } from './report/report-failure.ts';
 // To tell whether a student had the grader's tests.

@@ -63,6 +63,8 @@ export interface Explanation {
   /** A few lines of code around `place`. */
   readonly excerpt?: string;
   readonly cure?: string;
+  /** The host has stopped the code, which took too long. Such a case is not shrunk. */
+  readonly isHang?: boolean;
   /** The author's handler that a given class has called, such as `onDelivery`. The name comes from the stack, so the code can forge it. */
   readonly handler?: string;
 }

@@ -20,8 +20,18 @@ const LOOP = /^(?:For|ForIn|ForOf|While|DoWhile)Statement$/;
  * @param shared the source text of that object
  */
 export function withLoopCode(
-  { text, root }: ParsedScript,
+  script: ParsedScript,
   shared: string,
+  codeFor: (loop: ScriptNode) => LoopCode,
+): string {
+  const text = addCodeToLoops(script, codeFor);
+  const evaluate = `(console) => ({ ...(${text}\n)(console), loops: $loops })`;
+  return `(($loops) => ${evaluate})(${shared})`;
+}
+
+/** Adds code to each loop of any script. */
+export function addCodeToLoops(
+  { text, root }: ParsedScript,
   codeFor: (loop: ScriptNode) => LoopCode,
 ): string {
   const pieces: string[] = [];
@@ -44,9 +54,8 @@ export function withLoopCode(
     if (code !== undefined) insert(whole.end, code.whole?.[1]);
   };
   visit(root);
-  insert(text.length, '\n');
-  const evaluate = `(console) => ({ ...(${pieces.join('')})(console), loops: $loops })`;
-  return `(($loops) => ${evaluate})(${shared})`;
+  insert(text.length);
+  return pieces.join('');
 }
 
 function withoutLabels(node: ScriptNode): ScriptNode {

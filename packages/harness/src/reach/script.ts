@@ -14,6 +14,7 @@ export interface ParsedScript {
   readonly root: ScriptNode;
 }
 
+/** Parses JavaScript that is no module. */
 export function parseScript(text: string): ParsedScript {
   return { text, root: parse(text, { ecmaVersion: 'latest' }) as unknown as ScriptNode };
 }
