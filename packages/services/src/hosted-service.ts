@@ -3,6 +3,7 @@ import { warnOnce } from '@netsplit/simulator/parts';
 import { chunkSize, LARGEST_CHUNK_BYTES } from './world/chunk-size.ts';
 import { rescueBy } from './world/error-listeners.ts';
 import { jobs, type Rescue } from './world/jobs.ts';
+import { loopWatch } from './world/loop-watch.ts';
 import type { Launch } from './world/process.ts';
 import { refusals } from './world/promise.ts';
 import { World } from './world/world.ts';
@@ -74,7 +75,7 @@ export class HostedService implements HostedNode {
     const { chunkBytes } = this.#program;
     chunkSize.bytes = chunkBytes;
     try {
-      jobs.run(event, this.#rescue);
+      loopWatch.run(() => jobs.run(event, this.#rescue));
     } catch (error) {
       // The report shows each message as a whole.
       if (chunkBytes < LARGEST_CHUNK_BYTES)

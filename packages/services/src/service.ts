@@ -1,6 +1,5 @@
 import { createHash } from 'node:crypto';
-import { SourceMap, type SourceMapPayload } from 'node:module';
-import { relative, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { inspect } from 'node:util';
 import { Script } from 'node:vm';
@@ -8,6 +7,8 @@ import type { NodeFactory } from '@netsplit/simulator';
 import { expectOptions, warnOnce } from '@netsplit/simulator/parts';
 import { bundleService } from './bundle.ts';
 import { HostedService, type Main } from './hosted-service.ts';
+import { Places } from './places.ts';
+import { withWatchedLoops } from './watched-loops.ts';
 import { LARGEST_CHUNK_BYTES } from './world/chunk-size.ts';
 import { GLOBAL_NAMES } from './world/world.ts';
 
@@ -65,20 +66,18 @@ export async function loadService(
   }
   const { script, map } = await bundleService(file, GLOBAL_NAMES);
   const path = resolve(file);
-  const filename = `${path}.bundle.js`;
-  const main = new Script(script, { filename }).runInThisContext() as Main;
-  let sourceMap: SourceMap | undefined;
-  const placeOf = (error: unknown): string | undefined => {
-    sourceMap ??= new SourceMap(JSON.parse(map) as SourceMapPayload);
-    return placeIn(stackOf(error), filename, sourceMap);
-  };
+  const watched = withWatchedLoops(script);
+  const places = new Places(path, watched, map);
+  const main = new Script(watched, { filename: places.filename }).runInThisContext() as Main;
+  const placeOf = (error: unknown) => places.ofError(error);
+  const withPlaces = (text: string) => places.inText(text);
   const toldTaken = takenErrors(placeOf);
   return {
     codeHash: createHash('sha256').update(script).digest('hex').slice(0, 16),
     create: (context) => {
       const { id, peers } = context;
       return new HostedService(
-        { main, path, env: env({ id, peers }), chunkBytes, toldTaken },
+        { main, path, env: env({ id, peers }), chunkBytes, toldTaken, withPlaces },
         context,
       );
     },
@@ -98,24 +97,4 @@ function takenErrors(placeOf: Service['placeOf']): (error: unknown) => string {
     warned.add(place);
     return sentence;
   };
-}
-
-function stackOf(error: unknown): string {
-  return error instanceof Error && typeof error.stack === 'string' ? error.stack : '';
-}
-
-function placeIn(stack: string, filename: string, map: SourceMap): string | undefined {
-  for (const line of stack.split('\n')) {
-    const at = line.lastIndexOf(filename);
-    if (at < 0) continue;
-    const [row = 0, column = 0] = line
-      .slice(at + filename.length + 1)
-      .split(/[:)]/)
-      .map(Number);
-    const entry = map.findEntry(row - 1, column - 1);
-    if (!('originalSource' in entry) || entry.originalSource.startsWith('netsplit')) continue;
-    const file = relative(process.cwd(), resolve(filename, '..', entry.originalSource));
-    return `${file}:${entry.originalLine + 1}:${entry.originalColumn + 1}`;
-  }
-  return undefined;
 }

@@ -1,7 +1,11 @@
 import { createValueCodec, messageOf } from '@netsplit/simulator';
 import { NO_LAB, type Subject, subjectFor } from '@netsplit/harness';
 import type { HttpRequest, HttpResponse } from './world/http/http-data.ts';
+import { EndlessLoop } from './world/loop-watch.ts';
 import type { Service } from './service.ts';
+
+const WAIT_WITH_A_TIMER =
+  'While a loop runs, no message arrives and the clock stands still. To wait, await a timer';
 
 /** Requests and responses of services over HTTP, as tests see them. */
 export interface HttpProtocol {
@@ -37,7 +41,11 @@ export function servicesAsSubject(services: Readonly<Record<string, Service>>): 
     guard: (run) => run(),
     explain: (thrown) => {
       const [place] = all.flatMap((service) => service.placeOf(thrown) ?? []);
-      return { message: messageOf(thrown), ...(place === undefined ? {} : { place }) };
+      return {
+        message: messageOf(thrown),
+        ...(place !== undefined && { place }),
+        ...(thrown instanceof EndlessLoop && { isHang: true, cure: WAIT_WITH_A_TIMER }),
+      };
     },
   });
 }

@@ -60,6 +60,17 @@ test.each([
     `${ON_ERROR}process.on('unhandledRejection', () => { throw new Error('again'); });${REJECT}`,
   ],
   [
+    'a rejected text becomes an Error',
+    `process.on('uncaughtException', (error) => seen.push(error.code, error instanceof Error));Promise.reject('text');`,
+  ],
+  [
+    'the listener of an EventTarget throws',
+    `${ON_ERROR}class Bus extends EventTarget {} const bus = new Bus();
+     bus.addEventListener('x', () => { throw new Error('heard'); });
+     bus.addEventListener('x', () => seen.push(AbortSignal.abort() instanceof EventTarget, AbortSignal.abort() instanceof Bus));
+     bus.dispatchEvent(new Event('x'));`,
+  ],
+  [
     'a listener uses promises',
     `process.on('unhandledRejection', async (error) => { await null; see('late')(error); });${REJECT}`,
   ],

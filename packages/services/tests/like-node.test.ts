@@ -1,4 +1,5 @@
 // Habits of services that must mean in a simulation what they mean in Node.js.
+import { TraceText, TraceWriter } from '@netsplit/simulator';
 import { expect, test } from 'vitest';
 import { running, serviceOf } from './service-in.ts';
 
@@ -32,6 +33,7 @@ test.each([
      return seen.join();`,
     'true',
   ],
+  [`process.env.PORT = 80; return process.env.PORT;`, '80'],
   [`return (await promisify(pbkdf2)('a', 'b', 1, 4, 'sha1')).length;`, 4],
 ])('%s', async (body, result) => {
   expect(await resultOf(body)).toBe(result);
@@ -44,6 +46,20 @@ test('a class that mentions itself keeps its name', async () => {
     here.onRequest(async () => Busy.of().constructor.name);
   `);
   expect(running(service, { count: 1 }).ask('n1', 'go')).toBe('Busy');
+});
+
+test('a printed error names the lines of the service, and no others', async () => {
+  const service = await serviceOf(`setTimeout(function lose() {
+    console.error(Object.assign(new Error('lost'), { code: 1 }));
+    process.stdout.write(JSON.stringify(new Error('quoted').stack));
+  }, 1);`);
+  const text = new TraceText();
+  const { simulation } = running(service, { count: 1, record: new TraceWriter(text) });
+  simulation.runFor(10);
+  simulation.close();
+  const places = text.toString().match(/[\w.]+:\d+:\d+/g) ?? [];
+  expect(places.slice(0, 2)).toEqual(['service.ts:2:33', 'service.ts:3:41']);
+  expect(text.toString()).not.toContain('.bundle.js');
 });
 
 test('nothing catches process.exit', async () => {

@@ -1,3 +1,4 @@
+import { asyncContext, within } from './async-context.ts';
 import type { Timeout } from './timers.ts';
 
 /** A packet between two services: a part of a stream, and an acknowledgement for the other direction. */
@@ -64,6 +65,8 @@ export class Connection {
   readonly #port: number | undefined;
   #run: string | undefined;
   #listener: ConnectionListener | undefined;
+  /** The listener is called in the context in which it was set. */
+  #context = asyncContext.current;
   /** Sent parts without an acknowledgement. */
   readonly #out: unknown[] = [];
   /** The number of the first part in `#out`. */
@@ -95,6 +98,7 @@ export class Connection {
 
   listen(listener: ConnectionListener): void {
     this.#listener = listener;
+    this.#context = asyncContext.current;
   }
 
   send(part: unknown): void {
@@ -117,6 +121,10 @@ export class Connection {
   }
 
   receive(packet: Packet): void {
+    within(this.#context, () => this.#receive(packet));
+  }
+
+  #receive(packet: Packet): void {
     const { run, parts = [], from = 0, got = 0, reset, port } = packet;
     // A late answer to an earlier attempt. ECONNREFUSED would promise that nothing has arrived.
     if (reset === 'refused' && this.#run !== undefined) return;
@@ -204,7 +212,7 @@ export class Connection {
   /** Breaks the connection with an error that has a code of Node.js. */
   breakOff(code: string, what: string): void {
     this.#finish();
-    this.#listener?.broken(connectionError(code, what));
+    within(this.#context, () => this.#listener?.broken(connectionError(code, what)));
   }
 
   #endIfDone(): void {

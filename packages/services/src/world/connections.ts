@@ -1,5 +1,6 @@
 import type { NodeContext } from '@netsplit/simulator';
 import { warnOnce } from '@netsplit/simulator/parts';
+import { carried } from './async-context.ts';
 import { Connection, type Packet, resetOf, type Wire } from './connection.ts';
 import { jobs } from './jobs.ts';
 import { messageOf, packetOf, type PacketMessage } from './packet-message.ts';
@@ -58,7 +59,7 @@ export class Connections {
   /** @returns whether the port was free */
   listen(port: number, accept: (connection: Connection) => void): boolean {
     if (this.#listeners.has(port)) return false;
-    this.#listeners.set(port, accept);
+    this.#listeners.set(port, carried(accept));
     return true;
   }
 

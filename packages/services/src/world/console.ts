@@ -1,13 +1,12 @@
 import { format } from 'node:util';
-import type { NodeContext } from '@netsplit/simulator';
 
 const PRINTING =
   'log info warn error debug trace dir table group groupCollapsed count timeLog timeEnd'.split(' ');
 const SILENT = ['time', 'groupEnd', 'countReset', 'clear'];
 
 /** A `console` that writes to the trace. It prints its arguments, and neither measures nor draws tables. */
-export function consoleOf(context: NodeContext): object {
-  const print = (...args: unknown[]) => context.log(format(...args));
+export function consoleOf(log: (text: string) => void): object {
+  const print = (...args: unknown[]) => log(format(...args));
   return {
     ...Object.fromEntries(PRINTING.map((name) => [name, print])),
     ...Object.fromEntries(SILENT.map((name) => [name, () => {}])),

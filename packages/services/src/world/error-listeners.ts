@@ -1,11 +1,16 @@
+import { inspect } from 'node:util';
 import { EffectRefused, ValueError } from '@netsplit/simulator';
+import { codedError } from './coded-error.ts';
 import type { Rescue } from './jobs.ts';
+import { EndlessLoop } from './loop-watch.ts';
 import { type Process, ServiceExit } from './process.ts';
 import { NotSimulated } from './promise.ts';
 
 /** Node.js itself would not have thrown these errors, so no listener gets them. */
 const endsTheRun = (error: unknown): boolean =>
-  [ServiceExit, NotSimulated, EffectRefused, ValueError].some((kind) => error instanceof kind);
+  [ServiceExit, NotSimulated, EndlessLoop, EffectRefused, ValueError].some(
+    (kind) => error instanceof kind,
+  );
 
 /**
  * Passes errors that nobody handles to the listeners of `process`, as Node.js does by default.
@@ -20,9 +25,10 @@ export function rescueBy(process: Process, survived: (error: unknown) => string)
     if (error instanceof ServiceExit && lastTaken !== undefined)
       error.message += `. Before that, ${lastTaken}`;
     if (endsTheRun(error)) throw error;
+    const told = origin === 'unhandledRejection' ? asError(error) : error;
     const isTaken = orThrow(error, () => {
-      process.emit('uncaughtExceptionMonitor', error, origin);
-      return process.emit('uncaughtException', error, origin);
+      process.emit('uncaughtExceptionMonitor', told, origin);
+      return process.emit('uncaughtException', told, origin);
     });
     if (!isTaken) throw error;
     lastTaken = survived(error);
@@ -40,6 +46,12 @@ export function rescueBy(process: Process, survived: (error: unknown) => string)
     else exception(reason, 'unhandledRejection');
   };
   return { exception, rejection };
+}
+
+/** Node.js makes an error for a rejection whose reason has no stack. */
+function asError(reason: unknown): unknown {
+  if (Object.hasOwn(Object(reason) as object, 'stack')) return reason;
+  return codedError('ERR_UNHANDLED_REJECTION', `a promise was rejected with ${inspect(reason)}`);
 }
 
 /** Throws `first` in place of any error of `call`. */

@@ -1,3 +1,6 @@
+import { asyncContext, carried, NO_STORES } from './async-context.ts';
+import { loopWatch } from './loop-watch.ts';
+
 /** More callbacks than this in one event mean an endless loop that waits for nothing. */
 const MOST_JOBS = 1_000_000;
 
@@ -32,19 +35,19 @@ class Jobs {
 
   add(job: () => void): void {
     this.#expectOpen();
-    this.#jobs.push(job);
+    this.#jobs.push(inContext(job));
   }
 
   /** Runs before all callbacks of promises. */
   addTick(tick: () => void): void {
     this.#expectOpen();
-    this.#ticks.push(tick);
+    this.#ticks.push(inContext(tick));
   }
 
   /** Runs when no other callback is left, as the next read of a socket does. */
   addTurn(turn: () => void): void {
     this.#expectOpen();
-    this.#turns.push(turn);
+    this.#turns.push(inContext(turn));
   }
 
   /** Raises the limit of callbacks in this turn: a loop over the pieces of cut data has an end. */
@@ -83,6 +86,7 @@ class Jobs {
       }
     } finally {
       this.#isOpen = false;
+      asyncContext.current = NO_STORES;
       this.#ticks = [];
       this.#jobs = [];
       this.#turns = [];
@@ -107,6 +111,7 @@ class Jobs {
 
   #call(callback: () => void, rescue: Rescue): void {
     this.#countCallback();
+    asyncContext.current = NO_STORES;
     try {
       callback();
     } catch (error) {
@@ -115,6 +120,7 @@ class Jobs {
   }
 
   #countCallback(): void {
+    loopWatch.expectNoStop();
     if (++this.#count > MOST_JOBS) throw new Error(ENDLESS);
   }
 
@@ -124,6 +130,11 @@ class Jobs {
       'a promise was settled outside of the simulation: something that the service waits for takes real time',
     );
   }
+}
+
+/** Each callback begins without stores, so most need no context. */
+function inContext(job: () => void): () => void {
+  return asyncContext.current === NO_STORES ? job : carried(job);
 }
 
 export const jobs = new Jobs();

@@ -13,10 +13,12 @@ export class ServiceExit extends Error {
   }
 }
 
-/** The main file and the environment of a process. */
+/** The main file, the environment and the output of a process. */
 export interface Launch {
   readonly path: string;
   readonly env: Readonly<Record<string, string>>;
+  /** Makes the stacks in a printed text name the service's own files. */
+  readonly withPlaces: (text: string) => string;
 }
 
 /** The part of `process` that the simulation calls. This module's declarations are published, so they name no type of Node.js. */
@@ -25,7 +27,7 @@ export interface Process {
 }
 
 /** `process`, as a service sees it that is alone on its machine. */
-export function processOf(context: NodeContext, { path, env }: Launch): Process {
+export function processOf(context: NodeContext, { path, env, withPlaces }: Launch): Process {
   const uptimeMs = stopwatchOn(context);
   const nanoseconds = () => BigInt(Math.round(uptimeMs() * 1e6));
   const hrtime = Object.assign(
@@ -38,12 +40,15 @@ export function processOf(context: NodeContext, { path, env }: Launch): Process 
   const stream = {
     isTTY: false,
     write: (text: unknown) => {
-      context.log(String(text).replace(/\n$/, ''));
+      context.log(withPlaces(String(text).replace(/\n$/, '')));
       return true;
     },
   };
   return Object.assign(new EventEmitter(), usageMembers, {
-    env: { ...env },
+    env: new Proxy(
+      { ...env },
+      { set: (all, name, value) => Reflect.set(all, name, String(value)) },
+    ),
     argv: ['node', path],
     execArgv: [],
     pid: 1,

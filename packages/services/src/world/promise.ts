@@ -1,3 +1,4 @@
+import { asyncContext } from './async-context.ts';
 import { jobs } from './jobs.ts';
 
 type Settled<T> = PromiseSettledResult<T>;
@@ -41,8 +42,10 @@ export class SimulatedPromise<T> implements Promise<T> {
     onFulfilled?: ((value: T) => Perhaps<A>) | null,
     onRejected?: ((reason: unknown) => Perhaps<B>) | null,
   ): SimulatedPromise<A | B> {
+    const context = asyncContext.current;
     return new SimulatedPromise<A | B>((resolve, reject) => {
       this.#react((settled) => {
+        asyncContext.current = context;
         try {
           if (settled.status === 'fulfilled') {
             const { value } = settled;

@@ -1,7 +1,7 @@
 import { jobs } from './jobs.ts';
 import type { Timers } from './timers.ts';
 
-type Listener = NonNullable<Parameters<EventTarget['addEventListener']>[1]>;
+type Listener = NonNullable<Parameters<globalThis.EventTarget['addEventListener']>[1]>;
 
 const guards = new WeakMap<Listener, Listener>();
 
@@ -24,13 +24,30 @@ function guardOf(listener: Listener): Listener {
   return guard;
 }
 
-function withGuards(signal: AbortSignal): AbortSignal {
+function withGuards<Target extends globalThis.EventTarget>(target: Target): Target {
   for (const name of ['addEventListener', 'removeEventListener'] as const) {
     const value = (type: string, listener: Listener, options?: object): void =>
-      EventTarget.prototype[name].call(signal, type, guardOf(listener), options);
-    Object.defineProperty(signal, name, { value, writable: true, configurable: true });
+      globalThis.EventTarget.prototype[name].call(target, type, guardOf(listener), options);
+    Object.defineProperty(target, name, { value, writable: true, configurable: true });
   }
-  return signal;
+  return target;
+}
+
+/** `EventTarget`, whose listeners throw their errors in the service. */
+export class EventTarget extends globalThis.EventTarget {
+  static override [Symbol.hasInstance](value: unknown): boolean {
+    // A signal extends the class of Node.js.
+    const { prototype } = this === EventTarget ? globalThis.EventTarget : this;
+    return Object.prototype.isPrototypeOf.call(prototype, value as object);
+  }
+
+  override addEventListener(type: string, listener: Listener, options?: object): void {
+    super.addEventListener(type, guardOf(listener), options);
+  }
+
+  override removeEventListener(type: string, listener: Listener, options?: object): void {
+    super.removeEventListener(type, guardOf(listener), options);
+  }
 }
 
 export class AbortController extends globalThis.AbortController {

@@ -1,4 +1,5 @@
 import type { NodeContext } from '@netsplit/simulator';
+import { carried } from './async-context.ts';
 
 type Callback = (...args: unknown[]) => unknown;
 
@@ -61,6 +62,7 @@ export class Timers {
   readonly #context: NodeContext;
   readonly #pending = new Map<string, Timeout>();
   #count = 0;
+  #fetchCount = 0;
 
   constructor(context: NodeContext) {
     this.#context = context;
@@ -79,8 +81,22 @@ export class Timers {
     // Like Node.js, it waits for at least a millisecond, also if the delay is no number.
     const wanted = Number(delayMs);
     const ms = kind === 'immediate' ? 0 : wanted >= 1 && wanted <= 2 ** 31 - 1 ? wanted : 1;
-    const run = args.length === 0 ? callback : () => callback(...args);
-    const timeout = new Timeout(this, `${kind} ${++this.#count}`, run, ms, kind === 'interval');
+    const run = carried(() => callback.apply(timeout, [...args]));
+    const timeout: Timeout = new Timeout(
+      this,
+      `${kind} ${++this.#count}`,
+      run,
+      ms,
+      kind === 'interval',
+    );
+    this.start(timeout);
+    return timeout;
+  }
+
+  /** Sets a time-out of `fetch` itself. Its name has a count of its own, and gives no number that the service could clear. */
+  setForFetch(callback: () => void, delayMs: number): Timeout {
+    const name = `fetch time-out ${++this.#fetchCount}`;
+    const timeout = new Timeout(this, name, carried(callback), delayMs, false);
     this.start(timeout);
     return timeout;
   }

@@ -21,7 +21,7 @@ import { type Launch, processOf } from './process.ts';
 import { NotSimulated, SimulatedPromise } from './promise.ts';
 import { mathWith } from './random.ts';
 import { ServerResponse } from './http/server-response.ts';
-import { AbortController, abortSignalOn } from './signals.ts';
+import { AbortController, abortSignalOn, EventTarget } from './signals.ts';
 import { Timers } from './timers.ts';
 
 type Callback = (...args: unknown[]) => unknown;
@@ -103,13 +103,14 @@ function globalsOf(
     performance: performanceOn(context),
     Math: mathWith(() => context.draw()),
     crypto: crypto['webcrypto'],
-    fetch: fetchOver(client),
+    fetch: fetchOver(client, timers),
     Request,
     Response,
+    EventTarget,
     AbortController,
     AbortSignal: abortSignalOn(timers),
     process: processOf(context, launch),
-    console: consoleOf(context),
+    console: consoleOf((text) => context.log(launch.withPlaces(text))),
     WebSocket: refused('WebSocket'),
     Worker: refused('Worker'),
     BroadcastChannel: refused('BroadcastChannel'),
@@ -154,6 +155,7 @@ export const GLOBAL_NAMES = [
   'fetch',
   'Request',
   'Response',
+  'EventTarget',
   'AbortController',
   'AbortSignal',
   'process',

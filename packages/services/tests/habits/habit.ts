@@ -7,6 +7,7 @@ export const PRELUDE = `
   import events, { EventEmitter, once } from 'node:events';
   import crypto from 'node:crypto';
   import channels from 'node:diagnostics_channel';
+  import dns from 'node:dns';
   import http from 'node:http';
   import net from 'node:net';
   import os from 'node:os';

@@ -19,6 +19,12 @@ export const MODULES: readonly Habit[] = [
     [false, true],
   ],
   [
+    'localhost has an address',
+    `await new Promise((done) => dns.lookup('localhost', { family: 4, all: true }, (_, all) => done(seen.push(all))));
+     await new Promise((done) => dns.lookup('localhost', 4, (_, ...one) => done(seen.push(one))));`,
+    [[{ address: '127.0.0.1', family: 4 }], ['127.0.0.1', 4]],
+  ],
+  [
     'a large random integer may be odd',
     `return Array.from({ length: 40 }, () => crypto.randomInt(2 ** 40)).some((n) => n % 2 === 1);`,
     true,

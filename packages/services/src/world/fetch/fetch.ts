@@ -13,6 +13,8 @@ import type { HttpRequest, HttpResponse } from '../http/http-data.ts';
 import type { HttpClient } from '../http/http-client.ts';
 import { headerPairs } from '../http/http-message.ts';
 import { NotSimulated, SimulatedPromise } from '../promise.ts';
+import type { Timers } from '../timers.ts';
+import { askInTime } from './fetch-timeouts.ts';
 
 type Fetch = (target: Target, options?: FetchOptions) => SimulatedPromise<Response>;
 
@@ -20,7 +22,7 @@ const REDIRECTS = new Set([301, 302, 303, 307, 308]);
 const MOST_REDIRECTS = 20;
 
 /** `fetch` between the services of the cluster. */
-export function fetchOver(client: HttpClient): Fetch {
+export function fetchOver(client: HttpClient, timers: Timers): Fetch {
   return (target, given): SimulatedPromise<Response> =>
     new SimulatedPromise((resolve, reject) => {
       const options =
@@ -66,7 +68,7 @@ export function fetchOver(client: HttpClient): Fetch {
         if (!/^https?:$/.test(url.protocol)) return fail(new Error('unknown scheme'));
         const request = { ...content, path: `${url.pathname}${url.search}` };
         const closed = () => fail(codedError('UND_ERR_SOCKET', 'other side closed'));
-        giveUp = client.ask(url, request, { response: take, error: fail, closed });
+        giveUp = askInTime(client, timers, url, request, { response: take, error: fail, closed });
       };
       ask(new URL(target instanceof Request ? target.url : target), requestOf(options), 0);
       signal?.addEventListener('abort', abort, { once: true });

@@ -2,6 +2,7 @@ import type { RequestOptions } from 'node:http';
 import { isIPv6 } from 'node:net';
 import { urlToHttpOptions } from 'node:url';
 import { onAbort } from '../abortable.ts';
+import { carried } from '../async-context.ts';
 import { callbackIn } from '../chunk.ts';
 import { codedError } from '../coded-error.ts';
 import type { Connection } from '../connection.ts';
@@ -14,7 +15,8 @@ import { jobs } from '../jobs.ts';
 import { OutgoingMessage } from './outgoing-message.ts';
 import type { Timers } from '../timers.ts';
 
-interface Answer {
+/** The callbacks of a request. */
+export interface Answer {
   opened?(): void;
   response(response: HttpResponse): void;
   error(error: Error): void;
@@ -127,7 +129,10 @@ export function requestsOver(client: HttpClient, timers: Timers): object {
       this.socket.on('timeout', () => this.emit('timeout'));
       const chosen: unknown = options.agent ?? globalAgent;
       const agent = chosen instanceof Agent ? chosen : new Agent();
-      this.#leaveAgent = agent.admit(this.#url.host, () => this.#begin());
+      this.#leaveAgent = agent.admit(
+        this.#url.host,
+        carried(() => this.#begin()),
+      );
       const timeout = options.timeout ?? agent.options.timeout;
       const listener = callbackIn(args);
       if (listener !== undefined) this.once('response', listener);

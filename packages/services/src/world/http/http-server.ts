@@ -1,4 +1,5 @@
 import { EventEmitter } from 'node:events';
+import { asyncContext, within } from '../async-context.ts';
 import { type Connection, connectionError } from '../connection.ts';
 import type { Connections } from '../connections.ts';
 import type { ClientRequest } from './client-request.ts';
@@ -53,6 +54,8 @@ class HttpServer extends EventEmitter {
   readonly #isBusy = new Map<HttpSocket, boolean>();
   readonly #timers: Timers;
   #port = 0;
+  /** The context of `listen`, in which each request begins. */
+  #context = asyncContext.current;
 
   constructor(connections: Connections, servers: Map<number, HttpServer>, timers: Timers) {
     super();
@@ -84,10 +87,12 @@ class HttpServer extends EventEmitter {
   /** Takes a request of a test's client, which has a connection of its own. */
   take(request: HttpRequest, answer: (response: HttpResponse) => void): void {
     let outcome: HttpResponse = { status: 0, body: 'ECONNRESET' };
-    const socket = this.#open('client', () => answer(outcome));
-    this.#serve(socket, request, (response) => {
-      outcome = response;
-      socket.destroy();
+    within(this.#context, () => {
+      const socket = this.#open('client', () => answer(outcome));
+      this.#serve(socket, request, (response) => {
+        outcome = response;
+        socket.destroy();
+      });
     });
   }
 
@@ -129,6 +134,7 @@ class HttpServer extends EventEmitter {
     this.listening = this.#connections.listen(port, (connection) => this.#accept(connection));
     if (this.listening) {
       this.#port = port;
+      this.#context = asyncContext.current;
       this.#servers.set(port, this);
     }
     jobs.addTick(() => {

@@ -1,6 +1,7 @@
-import { AsyncResource } from './async-resource.ts';
+import { AsyncLocalStorage, AsyncResource } from './async-hooks.ts';
 import { consumersMembers } from './consumers.ts';
 import { diagnosticsMembers } from './diagnostics.ts';
+import { lookup } from './dns.ts';
 import { eventsModule } from './events.ts';
 import { osMembers } from '../machine.ts';
 import { NotSimulated } from '../promise.ts';
@@ -46,7 +47,7 @@ const ADVICE: Readonly<Record<string, string>> = {
   zlib: 'use its functions for whole buffers, such as gzipSync',
   worker_threads: 'a service has one thread',
   child_process: 'a service starts no program',
-  async_hooks: 'hand what belongs to a request from function to function',
+  async_hooks: 'use AsyncLocalStorage',
 };
 
 /** Returns a module of Node.js for a service: a simulated one, the real one, or a stub whose use throws. */
@@ -80,7 +81,7 @@ export function moduleFor(name: string, world: Parts): unknown {
     case 'util/types':
       return typesModule;
     case 'async_hooks':
-      return Object.assign(absent(name), { AsyncResource });
+      return Object.assign(absent(name), { AsyncLocalStorage, AsyncResource });
     case 'stream': {
       // The module is a class. Frameworks test bodies with `instanceof`, and old subclasses begin with `Stream.call(this)`.
       const Stream = refusing('Stream', name);
@@ -92,6 +93,8 @@ export function moduleFor(name: string, world: Parts): unknown {
       return Object.assign(absent(name), consumersMembers);
     case 'diagnostics_channel':
       return Object.assign(absent(name), diagnosticsMembers);
+    case 'dns':
+      return Object.assign(absent(name), { lookup });
     case 'readline':
       return Object.assign(absent(name), { createInterface });
     case 'tty':

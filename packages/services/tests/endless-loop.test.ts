@@ -1,0 +1,69 @@
+// A loop without an end gets a report, and does not hang the test program.
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { clusterProperty, requests, runTests, scene } from '@netsplit/harness';
+import { servicesAsSubject } from '../src/index.ts';
+import { running, serviceOf } from './service-in.ts';
+
+/** Makes the machine's clocks run fifty times as fast, so that the limit is reached soon. */
+function hurry({ onTestFinished }: { onTestFinished(end: () => void): void }): void {
+  const now = performance.now.bind(performance);
+  const { cpuUsage } = process;
+  const faster = (ms: number) => ms * 50;
+  // A mock of vitest would keep each of the many calls.
+  performance.now = () => faster(now());
+  process.cpuUsage = () => ({ user: faster(cpuUsage().user), system: 0 });
+  onTestFinished(() => {
+    Reflect.deleteProperty(performance, 'now');
+    process.cpuUsage = cpuUsage;
+  });
+}
+
+test.for([
+  ['waits for the clock', `const end = Date.now() + 1;\nwhile (Date.now() < end);`],
+  ['has a loop inside', `\nwhile (true) {\nfor (let n = 0; n < 5000; n++) Math.abs(n); }`],
+  ['is inside a loop', `for (const n of [1, 2]) {\ndo Math.abs(n); while (n); }`],
+  ['is caught and begun again', `for (;;) try {\nfor (;;); } catch {}`],
+  ['is in an async function', `(async () => { await null;\nfor (;;); })().catch(() => {});`],
+  ['has a listener on process', `process.on('uncaughtException', () => {});\nfor (;;);`],
+] as const)('a run ends with the line of a loop that %s', async ([, code], context) => {
+  const service = await serviceOf(code);
+  hurry(context);
+  let error = new Error('the run ended well');
+  try {
+    running(service, { count: 1 }).simulation.runFor(10);
+  } catch (thrown) {
+    error = (thrown as Error).cause as Error;
+  }
+  expect(error.message).toContain('a loop has not ended');
+  expect(service.placeOf(error)).toMatch(/service\.ts:2:/);
+});
+
+test('each event has the whole limit, and loops keep their labels and scopes', async (context) => {
+  const service = await serviceOf(`import { here } from '@netsplit/services/here';
+    function sum(most) { let all = 0; rows: for (let a = 0; a < most; a++) for (const b of [1, 2]) if (b === 2) continue rows; else all += b; return all; }
+    here.onRequest((most) => new Function('return ' + sum)()(most));`);
+  hurry(context);
+  const { ask } = running(service, { count: 1 });
+  for (const until = performance.now() + 15_000; performance.now() < until;)
+    expect(ask('n1', 1000)).toBe(1000);
+});
+
+test('a property does not shrink a case with an endless loop', async (context) => {
+  const service = await serviceOf(`import { here } from '@netsplit/services/here';
+    here.onRequest(() => { for (;;); });`);
+  const workload = requests({ to: 'server', request: fc.constant('go') });
+  const property = clusterProperty({
+    title: 'it runs',
+    violates: 'each handler returns',
+    scene: scene({ nodes: { server: 1 }, workload, faults: [] }),
+    check: () => {},
+  });
+  hurry(context);
+  const subject = servicesAsSubject({ server: service });
+  const [result] = await runTests({ tests: [property], subject });
+  expect(result?.failure?.violation).toMatchObject({
+    isHang: true,
+    place: expect.stringContaining('service.ts:2:'),
+  });
+});
