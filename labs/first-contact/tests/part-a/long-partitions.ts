@@ -11,6 +11,7 @@ import {
   longSilence,
   MANY_EVENTS,
 } from '../exchange.ts';
+import { expectGrowthToEnd, isSlowingDown } from './growing-pauses.ts';
 import { expectLaterPausesShort, expectNoPauseTooShort } from './later-pauses.ts';
 import { expectEcho } from './own-answers.ts';
 
@@ -109,4 +110,5 @@ async function expectNoGivingUp(subject: Subject<FirstContact>): Promise<void> {
           },
   });
   expectEcho(cluster, hello);
+  if (isSlowingDown(cluster)) await expectGrowthToEnd(subject);
 }

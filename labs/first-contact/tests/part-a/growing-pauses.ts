@@ -1,0 +1,36 @@
+// Part A: a pause that grows very slowly needs its limit, too.
+
+import type { Subject } from '@netsplit/harness';
+import type { FirstContact } from '../../contract.ts';
+import { SERVER } from '../../given.ts';
+import { LONGEST_PAUSE_MS } from '../causes/long-timer.ts';
+import { exchange, type Exchange, LONG_SILENCE_MS, MANY_EVENTS } from '../exchange.ts';
+
+/** A pause that grows by a millisecond with each attempt passes its limit after 19 minutes. */
+const LONGER_SILENCE_MS = 30 * 60_000;
+
+/** Whether c1 tried less often in the last third of a long silence than in the third before. Only such a client gets the longer run. */
+export function isSlowingDown(cluster: Exchange): boolean {
+  const thirdMs = LONG_SILENCE_MS / 3;
+  const attemptsIn = (third: number): number =>
+    cluster.sent(({ node, atMs }) => node === 'c1' && Math.floor(atMs / thirdMs) === third).length;
+  return attemptsIn(2) < 0.9 * attemptsIn(1);
+}
+
+/** Fails a client whose pause grows by a small step with each attempt, and has no limit. */
+export async function expectGrowthToEnd(subject: Subject<FirstContact>): Promise<void> {
+  const cluster = exchange(subject, { maxEvents: MANY_EVENTS });
+  cluster.partition(['c1'], [SERVER]);
+  cluster.request('c1', { kind: 'echo', text: 'hello' });
+  await cluster.runFor(LONGER_SILENCE_MS);
+  const copies = cluster.sent(({ node }) => node === 'c1');
+  const late = copies.findIndex(
+    ({ atMs }, at) => Math.round((copies[at + 1]?.atMs ?? cluster.nowMs) - atMs) > LONGEST_PAUSE_MS,
+  );
+  cluster.expect(
+    late === -1,
+    `the pauses of c1 go on growing: after ${late + 1} attempts, it waited for more than ${LONGEST_PAUSE_MS} ms`,
+    copies[late],
+    'A link may be cut for any time, so a pause that grows needs a limit, however small its steps are. Wait at most one second: Math.min(1000, pause).',
+  );
+}
