@@ -45,6 +45,32 @@ test.each<[string, string, RegExp, ...Change[]]>([
     /c1 has no timer.*cancelTimer/,
     [CANCEL, `${CANCEL} if (reply.number > 10) this.cancelTimer(String(this.nextNumber - 1));`],
   ],
+  [
+    'A2',
+    'a number as a text in a retry that the server ignores',
+    /its retry at #\d+ has number "1".*Number\(timer\)/,
+    [RETRY, `${RETRY} this.isRetrying = true;`],
+    ["kind: 'ask', number,", "kind: 'ask', number: this.isRetrying ? String(number) : number,"],
+  ],
+  [
+    'B1',
+    'a session that is not stored',
+    /printed 'first' \d+ times, and nothing for r2.*sessions\.set/,
+    ['this.sessions.set(client, session);', ''],
+    ['this.tellMemory();\n      this.reply', 'this.reply'],
+  ],
+  [
+    'B1',
+    'a line that is performed twice in one event',
+    /twice in one event.*Call that method once/,
+    ['session.early.delete(number);', '$& this.perform(client, request);'],
+  ],
+  [
+    'B1',
+    'a case that goes on into the next',
+    /has no counter.*return or break/,
+    ["return { kind: 'printed', page: this.pages };", ''],
+  ],
   ['A5', 'the operator ^ as a power', /2 \*\* tries/, pausing('40 * (2 ^ tries)')],
   ['A5', 'a shift that overflows', /<< has only 32 bits/, pausing('20 << tries')],
   [

@@ -8,6 +8,7 @@ import { eachTimerRepeatsAll, retriesAtOnce } from './causes/floods.ts';
 import { namedTimerSendsNothing } from './causes/idle-timers.ts';
 import { LONGEST_PAUSE_MS, longFirstTimer } from './causes/long-timer.ts';
 import { adviceOnSilentServer, whyLate, whyStarved, whyUnanswered } from './causes/missing-step.ts';
+import { retryHasItsNumberAsText } from './causes/number-as-text.ts';
 import { clientGotARequest } from './causes/receivers.ts';
 import { replyHasAnotherNumber, retryIsANewRequest, timerFindsNothing } from './causes/retries.ts';
 import { answered, ask, exchange, type Exchange, silence, slowness } from './exchange.ts';
@@ -267,6 +268,7 @@ export const partA: readonly LabTest[] = [
     timerFindsNothing,
     namedTimerSendsNothing,
     replyHasAnotherNumber,
+    retryHasItsNumberAsText,
   ),
   ...explained([aLostReplyIsAskedForAgain], bareResponse, replyHasAnotherNumber),
   ...explainedStops(

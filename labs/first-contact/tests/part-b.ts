@@ -7,6 +7,11 @@ import {
   retryConfirmsItself,
   smallestOfNone,
 } from './causes/confirmations.ts';
+import {
+  beginsAnewEachTime,
+  printedTwiceAtOnce,
+  takenForAnAddition,
+} from './causes/first-lines.ts';
 import { replyGoesToAnother } from './causes/fruitless-retries.ts';
 import { kindHasNoResponse, takenForAnEcho } from './causes/missing-values.ts';
 import { forgotTheNumberToo, oldCopyHasNoAnswer } from './causes/old-copies.ts';
@@ -201,11 +206,19 @@ const anOldCopyIsNotANewRequest = labTest<FirstContact>({
 
 export const partB: readonly LabTest[] = [
   ...explained(
-    explainedStops([aRetryDoesNotPrintTwice], takenForAnEcho, kindHasNoResponse, smallestOfNone),
+    explainedStops(
+      [aRetryDoesNotPrintTwice],
+      takenForAnEcho,
+      takenForAnAddition,
+      kindHasNoResponse,
+      smallestOfNone,
+    ),
     bareResponse,
     whyPrintedAgain,
     copiesTookPages,
     firstRequestIsDropped,
+    beginsAnewEachTime,
+    printedTwiceAtOnce,
   ),
   ...explained([aDuplicateDoesNotPrintTwice], forgotTheNumberToo),
   ...explained(

@@ -39,7 +39,7 @@ export const memoryStaysBounded = labTest<FirstContact>({
       gauge.length > 0,
       `${SERVER} never told how many answers it remembers: output('remembers', { answers }) whenever that changes`,
       printed,
-      TELL_THE_COUNT,
+      `${TELL_THE_COUNT} If you do so only when the count changes, check the count: a Map has a size, and Object.keys finds nothing in it.`,
     );
     cluster.expect(
       typeof gauge[0]?.data?.answers === 'number',
