@@ -8,6 +8,7 @@ import { CONFIRM_WITHIN_MS, furtherLine, lastingExcess } from '../kept-answers.t
 import { expectNoLeak, isLeaking } from '../leaks.ts';
 import { largestGrowth, MOST_REMEMBERED, sizeOf } from '../memory.ts';
 import { expectPrintedOnce } from '../paper.ts';
+import { expectCountAfterEchoes } from './count-after-echoes.ts';
 import { expectEchoesForgotten } from './echoes.ts';
 import { expectStoredAnswersTold } from './exact-count.ts';
 import { MANY } from './needed-answers.ts';
@@ -78,6 +79,7 @@ export const memoryStaysBounded = labTest<FirstContact>({
     await expectEchoesForgotten(subject);
     await expectNoLeak(subject, 'B', SERVER, 'c1');
     await expectBurstForgotten(subject);
+    await expectCountAfterEchoes(subject);
   },
 });
 
