@@ -54,6 +54,17 @@ test.each<[string, string, RegExp, ...Change[]]>([
   ],
   [
     'B1',
+    'a number as a text in a retry that the server prints again',
+    /printed 2 times.*has number "1".*Number\(timer\)/,
+    [RETRY, `this.isRetrying = true; ${RETRY} this.isRetrying = false;`],
+    ["kind: 'ask', number,", "kind: 'ask', number: this.isRetrying ? String(number) : number,"],
+    [
+      'if (ask.number >= session.next) {',
+      "if (!session.answers.has(ask.number)) session.answers.set(ask.number, this.perform(client, ask.request)); this.send(client, { kind: 'reply', number: Number(ask.number), response: session.answers.get(ask.number) }); return; $&",
+    ],
+  ],
+  [
+    'B1',
     'a session that is not stored',
     /printed 'first' \d+ times, and nothing for r2.*sessions\.set/,
     ['this.sessions.set(client, session);', ''],

@@ -14,6 +14,7 @@ import {
 } from './causes/first-lines.ts';
 import { replyGoesToAnother } from './causes/fruitless-retries.ts';
 import { kindHasNoResponse, takenForAnEcho } from './causes/missing-values.ts';
+import { printedAgainForAText } from './causes/number-as-text.ts';
 import { forgotTheNumberToo, oldCopyHasNoAnswer } from './causes/old-copies.ts';
 import {
   copiesTookPages,
@@ -214,6 +215,7 @@ export const partB: readonly LabTest[] = [
       smallestOfNone,
     ),
     bareResponse,
+    printedAgainForAText,
     whyPrintedAgain,
     copiesTookPages,
     firstRequestIsDropped,

@@ -3,6 +3,7 @@
 import type { Explainer } from '@netsplit/harness';
 import type { FirstContact } from '../../contract.ts';
 import { SERVER } from '../../given.ts';
+import type { Exchange } from '../exchange.ts';
 import { fieldsOf } from './message-fields.ts';
 
 /** Finds that the server never replies to retries that have a number of the first attempt as a text. For a run with one request. */
@@ -12,14 +13,37 @@ export const retryHasItsNumberAsText: Explainer<FirstContact> = (cluster, { kind
   const [first] = cluster.sent(({ node }) => node === 'c1');
   const [at] = cluster.delivered(({ node }) => node === SERVER);
   if (first === undefined || at === undefined) return undefined;
-  const retried = fieldsOf(at.message);
-  for (const [name, value] of fieldsOf(first.message)) {
+  const changed = numberAsText(first.message, at);
+  return changed && { ...changed, at };
+};
+
+/** Finds a line that was printed again for a retry that has a number of the first attempt as a text. */
+export const printedAgainForAText: Explainer<FirstContact> = (cluster, { event }) => {
+  const [first, second] = cluster.outputs('printed');
+  if (first === undefined || second === undefined || second.event !== event) return undefined;
+  if (first.data.line !== second.data.line) return undefined;
+  const [attempt] = cluster.delivered((act) => act.event === first.event);
+  const [retry] = cluster.delivered((act) => act.event === second.event);
+  const changed = numberAsText(attempt?.message, retry);
+  return (
+    changed && {
+      sentence: changed.sentence,
+      advice: `${changed.advice} Then let the server remember its answer under that number.`,
+    }
+  );
+};
+
+function numberAsText(
+  first: unknown,
+  retry: ReturnType<Exchange['delivered']>[number] | undefined,
+): { readonly sentence: string; readonly advice: string } | undefined {
+  const retried = fieldsOf(retry?.message);
+  for (const [name, value] of fieldsOf(first)) {
     if (typeof value !== 'number' || retried.get(name) !== String(value)) continue;
     return {
-      sentence: `c1 first sent ${name} ${value}, and its retry at #${at.sentBy} has ${name} "${value}"`,
-      at,
+      sentence: `c1 first sent ${name} ${value}, and its retry at #${retry?.sentBy} has ${name} "${value}"`,
       advice: `The retry has a text in place of the number. For a Map and for ===, '${value}' is not ${value}. The name of a timer is a text: send Number(timer) in onTimer.`,
     };
   }
   return undefined;
-};
+}
