@@ -19,7 +19,9 @@ export function isSlowingDown(cluster: Exchange): boolean {
 
 /** Fails a client whose pause grows by a small step with each attempt, and has no limit. */
 export async function expectGrowthToEnd(subject: Subject<FirstContact>): Promise<void> {
-  const cluster = exchange(subject, { maxEvents: MANY_EVENTS });
+  // A client may look at the clock once in each millisecond, so the limit of events grows with the time.
+  const maxEvents = MANY_EVENTS * (LONGER_SILENCE_MS / LONG_SILENCE_MS);
+  const cluster = exchange(subject, { maxEvents });
   cluster.partition(['c1'], [SERVER]);
   cluster.request('c1', { kind: 'echo', text: 'hello' });
   await cluster.runFor(LONGER_SILENCE_MS);
