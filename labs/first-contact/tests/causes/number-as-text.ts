@@ -5,6 +5,7 @@ import type { FirstContact } from '../../contract.ts';
 import { SERVER } from '../../given.ts';
 import type { Exchange } from '../exchange.ts';
 import { fieldsOf } from './message-fields.ts';
+import { whyPrintedAgain } from './remembered-answers.ts';
 
 /** Finds that the server never replies to retries that have a number of the first attempt as a text. For a run with one request. */
 export const retryHasItsNumberAsText: Explainer<FirstContact> = (cluster, { kind }) => {
@@ -17,20 +18,24 @@ export const retryHasItsNumberAsText: Explainer<FirstContact> = (cluster, { kind
   return changed && { ...changed, at };
 };
 
-/** Finds a line that was printed again for a retry that has a number of the first attempt as a text. */
-export const printedAgainForAText: Explainer<FirstContact> = (cluster, { event }) => {
+/**
+ * Finds a line that was printed again for a retry that has a number of the first attempt as a text. That is harmless for a
+ * server with plain objects, so the finding only adds to the usual one.
+ */
+export const printedAgainForAText: Explainer<FirstContact> = (cluster, violation, test) => {
   const [first, second] = cluster.outputs('printed');
-  if (first === undefined || second === undefined || second.event !== event) return undefined;
-  if (first.data.line !== second.data.line) return undefined;
+  if (violation.advice !== undefined || first === undefined || second === undefined)
+    return undefined;
+  if (second.event !== violation.event || first.data.line !== second.data.line) return undefined;
   const [attempt] = cluster.delivered((act) => act.event === first.event);
   const [retry] = cluster.delivered((act) => act.event === second.event);
   const changed = numberAsText(attempt?.message, retry);
-  return (
-    changed && {
-      sentence: changed.sentence,
-      advice: `${changed.advice} Then let the server remember its answer under that number.`,
-    }
-  );
+  if (changed === undefined) return undefined;
+  const usual = whyPrintedAgain(cluster, violation, test);
+  return {
+    sentence: [usual?.sentence ?? [], changed.sentence].flat().join('. '),
+    advice: `${usual?.advice ?? test.guide} ${changed.advice}`,
+  };
 };
 
 function numberAsText(
