@@ -17,6 +17,7 @@ import { logLaws } from '../log-laws.ts';
 import { holdersOf } from '../part-b/sent-stores.ts';
 import { ALONE_MS, connectOnly, finish, lawsWith } from '../steering.ts';
 import { askOnce } from './ask-once.ts';
+import { promiseOfAFormerMember } from './former-member.ts';
 import { nodesWith, OLD, SPARE } from './nodes.ts';
 
 const reading = { work: 'lamport-2001', section: '§3' };
@@ -125,6 +126,8 @@ const unawareSaves = labTest<ReplicatedLog>({
     informed.roundTrip('r5', 'r4');
     chooseWithR4(informed, 'c2', 'r1');
     chooseWithR4(informed, 'c3', 'r5');
+
+    promiseOfAFormerMember(subject);
   },
 });
 

@@ -2,7 +2,7 @@
 
 import { invariant, labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { ReplicatedLog } from '../../contract.ts';
-import { HEARTBEAT_MS } from '../../given.ts';
+import { HEARTBEAT_MS, LEADER_TIMEOUT_MAX_MS } from '../../given.ts';
 import { ByHand, expectAnAnswer } from '../by-hand.ts';
 import { append, told } from '../log-cluster.ts';
 import { ALONE_MS, lawsWith } from '../steering.ts';
@@ -15,6 +15,8 @@ const guide =
   'A new leader keeps the value that its promises name for each slot. It proposes that value when it has applied all slots before it.';
 const waitAdvice =
   'In this scene r3 finds a change in one promise, and a vote for the next slot in another. Such a value waits like a new command: propose it when you have applied all slots before it.';
+const higherAdvice =
+  'In this scene the promise of r2 names b for the slot behind a change. The new member r5 promises later, and names c in a higher ballot. The highest ballot decides, also between promises from before and after a change.';
 const holeAdvice =
   'In this scene r3 finds a change, and a hole behind it. The new members may have filled that hole. A command that does nothing waits like any other: propose it when you have applied all slots before it.';
 const overlapAdvice =
@@ -69,8 +71,8 @@ function leadOldMembers(hand: ByHand): void {
   hand.deliverInReverse('r2', 'r3');
 }
 
-function behindAChange(subject: Subject<ReplicatedLog>): void {
-  const hand = afterAChange(subject, lawsWith(waitAdvice));
+function behindAChange(subject: Subject<ReplicatedLog>, advice = waitAdvice): ByHand {
+  const hand = afterAChange(subject, lawsWith(advice));
   // Only r2 votes for b. Then r4 and r5 choose c for its slot.
   hand.lose('r1', 'r2');
   askOnce(hand, 'c2', 'r1', append('x', 'b'));
@@ -80,6 +82,17 @@ function behindAChange(subject: Subject<ReplicatedLog>): void {
   askOnce(hand, 'c3', 'r4', append('x', 'c'));
   hand.roundTrip('r4', 'r5');
   leadOldMembers(hand);
+  return hand;
+}
+
+/** r3 has found b behind the change. Then it reaches r5, which has voted for c and does not know that c is chosen. */
+function higherVoteOfANewMember(subject: Subject<ReplicatedLog>): void {
+  const hand = behindAChange(subject, higherAdvice);
+  hand.lose('r3', 'r5');
+  for (const forMs of [HEARTBEAT_MS, HEARTBEAT_MS, LEADER_TIMEOUT_MAX_MS]) {
+    hand.wake('r3', forMs);
+    for (let trips = 0; trips < 3; trips++) hand.roundTrip('r3', 'r2', 'r5');
+  }
 }
 
 function holeBehindAChange(subject: Subject<ReplicatedLog>): void {
@@ -211,5 +224,6 @@ export const foundBehind: LabTest = labTest<ReplicatedLog>({
     behindAnOverlap(subject);
     behindAnOutsider(subject);
     changeBehindAHole(subject);
+    higherVoteOfANewMember(subject);
   },
 });

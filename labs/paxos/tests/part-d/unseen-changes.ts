@@ -19,6 +19,7 @@ import {
 } from '../log-cluster.ts';
 import { expectLinearizable, logLaws } from '../log-laws.ts';
 import { ALONE_MS, connectOnly, favour, lawsWith, runAtMost } from '../steering.ts';
+import { choiceBehindAnOpenSlot } from './hidden-change.ts';
 import { nodesWith, OLD, SPARE } from './nodes.ts';
 
 const reading = { work: 'lamport-2001', section: '§3' };
@@ -104,6 +105,7 @@ const hiddenChange = labTest<ReplicatedLog>({
       await cluster.runFor(3 * HEARTBEAT_MS);
       expectLinearizable(cluster);
     }
+    choiceBehindAnOpenSlot(subject, invariants);
   },
 });
 
