@@ -8,7 +8,7 @@ import { append, logCluster } from '../log-cluster.ts';
 import { ALONE_MS, lawsWith } from '../steering.ts';
 
 const ADVICE =
-  'In this scene only r2 votes for the command of r1. Then r3 gets another one chosen, and one of its messages reaches r1. A leader that says "chosen up to this slot" vouches for the votes of its own ballot. So when it learns that a slot has another value than it proposed, it has to stop leading, or to send the value.';
+  'In this scene only r2 votes for the command of r1. Then r3 gets another one chosen, and one of its messages reaches r1. A leader that says "chosen up to this slot" vouches for the votes of its own ballot. So when it learns that a slot has another value than it proposed, it has to stop leading, or to send the value. And a replica that is told the chosen value takes that one, not its own vote.';
 
 /** Each kind of message is among the last few that the new leader sends. */
 const MOST_MESSAGES = 6;

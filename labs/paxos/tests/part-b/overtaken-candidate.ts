@@ -1,9 +1,10 @@
 // Part B: a replica promises a higher ballot while it waits for the promises of its own.
 
-import { labTest, type LabTest, type Subject } from '@netsplit/harness';
+import { explainedTest, labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { ReplicatedLog } from '../../contract.ts';
 import { ByHand, expectAnAnswer } from '../by-hand.ts';
+import { besideTheVotes, tooFewVotes } from '../causes/overtaken-ballot.ts';
 import { logCluster } from '../log-cluster.ts';
 import { ALONE_MS, lawsWith } from '../steering.ts';
 import { requestToACandidate } from './former-roles.ts';
@@ -17,6 +18,9 @@ import {
 
 const guide =
   'A replica may promise a higher ballot while it waits for the promises of its own. Then its own ballot is over: it must not lead with promises that arrive later, nor accept its own proposals in that ballot.';
+
+const TWO_CANDIDATES =
+  'In this scene r1 and r3 begin ballots at once, and one of them asks the other for a promise. Then both propose to r2. Compare the two ballots. If they are equal, give each replica numbers of its own. If not, check that a replica keeps each promise that it sends, and refuses lower ballots. A candidate that promises a higher ballot gives up its own: it must not lead with promises that arrive later, nor accept its own proposals in that ballot.';
 
 /** Either of the two may have the higher ballot. */
 const ORDERS = [
@@ -66,7 +70,7 @@ function promiseOfAnEarlierTry(subject: Subject<ReplicatedLog>): void {
   hand.roundTrip('r1', 'r2', 'r5');
 }
 
-export const overtakenCandidate: LabTest = labTest<ReplicatedLog>({
+const overtaken = labTest<ReplicatedLog>({
   id: 'B71',
   title: 'a replica that a higher ballot has overtaken gets nothing chosen in its own',
   reading: { work: 'lamport-2001', section: '§2.2' },
@@ -75,7 +79,7 @@ export const overtakenCandidate: LabTest = labTest<ReplicatedLog>({
     await expectAnAnswer(logCluster(subject));
     for (const [candidate, rival] of ORDERS) {
       const hand = new ByHand(
-        logCluster(subject, { clients: 2, invariants: lawsWith(guide), isByHand: true }),
+        logCluster(subject, { clients: 2, invariants: lawsWith(TWO_CANDIDATES), isByHand: true }),
       );
       hand.wakeUntilSent(candidate);
       hand.wakeUntilSent(rival);
@@ -93,3 +97,5 @@ export const overtakenCandidate: LabTest = labTest<ReplicatedLog>({
     promiseOfAnEarlierTry(subject);
   },
 });
+
+export const overtakenCandidate: LabTest = explainedTest(overtaken, besideTheVotes, tooFewVotes);
