@@ -162,7 +162,7 @@ const oldOnesMayGo = labTest<ReplicatedLog>({
   title: 'when a change is answered, the old members can be switched off',
   reading,
   guide:
-    'A majority of the old members has the log, and perhaps nobody else. Answer the change when a majority of the new ones has everything up to it on its disk.',
+    'A majority of the old members has the log, and perhaps nobody else. Answer the change when a majority of the new ones has everything up to it on its disk. They restart in this scene, so they have to read the members from there, too.',
   run: async (subject) => {
     await handOver(movable(subject, 6), [], ['r4', 'r5', 'r6']);
     // A second change needs its own count. r1 stays a member and has the log, but one of three may crash.

@@ -104,7 +104,7 @@ const threeProposers = labTest<DelayedSynod>({
   title: 'the same adversary keeps three proposers and five acceptors undecided',
   reading: impossible,
   guide:
-    'Do not think of names or of a fixed order: which of the messages under way can still be accepted by a majority?',
+    'Do not think of names or of a fixed order: which of the messages under way can still be accepted by a majority? Of the others, let the oldest arrive first: a new message takes 5 ms, and meanwhile timers fire.',
   run: async (subject) =>
     staysUndecided(subject, delayed(subject, 'proposer', { acceptors: 5, proposers: 3 })),
 });

@@ -156,7 +156,7 @@ const emptyValue = labTest<DelayedSynod>({
   title: 'proposers that know that the empty text is chosen stop saying Alive',
   reading: completeness,
   guide:
-    'Stop saying Alive when you know the value. The empty text is a value, and JavaScript takes it for false: compare with null or undefined.',
+    'Stop saying Alive when you know the value, also if Learn has told you. If you do so already: the empty text is a value, and JavaScript takes it for false: compare with null or undefined.',
   run: async (subject) => {
     const cluster = withProposers(subject, 2);
     for (const proposer of ['p1', 'p2']) cluster.request(proposer, { ...RED, value: '' });
