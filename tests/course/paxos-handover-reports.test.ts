@@ -1,4 +1,4 @@
-// Mistakes in the parts D to F of paxos for which a general advice would blame the wrong thing.
+// Mistakes in paxos, most of them in the parts D to F, for which a general advice would blame the wrong thing.
 
 import { expect, test } from 'vitest';
 import { type Edit, failuresWith, findingWith, sentencesOf } from './edited-reference.ts';
@@ -208,4 +208,9 @@ test.each<[string, string, Edit[]]>([
   ],
 ])('%s passes %s', async (id, _, edits) => {
   expect(sentencesOf(await failuresWith('paxos', edits, id))).toEqual([]);
+});
+
+test('B71 blames no ballot for a client that numbers each try anew', async () => {
+  const edit: Edit = ['client.ts', 'tryAnother();\n    this.ask();', 'tryAnother(); this.begin();'];
+  expect((await findingWith('paxos', [edit], 'B71')).advice).toMatch(/^A client sends a command/);
 });
