@@ -2,7 +2,7 @@
 
 import { invariant, labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { ReplicatedLog } from '../../contract.ts';
-import { HEARTBEAT_MS, LEADER_TIMEOUT_MAX_MS } from '../../given.ts';
+import { HEARTBEAT_MS, LEADER_TIMEOUT_MAX_MS, ROUND_TRIP_MS } from '../../given.ts';
 import { ByHand, expectAnAnswer } from '../by-hand.ts';
 import { append, told } from '../log-cluster.ts';
 import { ALONE_MS, lawsWith } from '../steering.ts';
@@ -12,7 +12,7 @@ import { nodesWith } from './nodes.ts';
 const nodes = nodesWith({ clients: 3 });
 const network = { delayMs: 5 };
 const guide =
-  'A new leader keeps the value that its promises name for each slot. It proposes that value when it has applied all slots before it.';
+  'A new leader keeps the value that its promises name for each slot. It proposes that value when it has applied all slots before it. Behind a change too, a promise counts only for the ballot that it names, and the highest vote wins.';
 const waitAdvice =
   'In this scene r3 finds a change in one promise, and a vote for the next slot in another. Such a value waits like a new command: propose it when you have applied all slots before it.';
 const higherAdvice =
@@ -23,6 +23,8 @@ const overlapAdvice =
   'In this scene the promise of r2 names a change and a vote for the next slot, and r2 and r3 are a majority of the new members, too. A promise counts only together with its votes. If you drop the votes at a change, drop the promises too, and ask again.';
 const outsiderAdvice =
   'In this scene r4 promises before r3 knows that r4 is a member, and names a vote behind the change. If you count such a promise after the change, you need its votes, too. Else ask again.';
+const lateAdvice =
+  'In this scene r4 promises an early ballot of r3, and then votes for b. That promise arrives when r3 has applied the change in a later ballot. Behind a change too, a promise counts only for the ballot that it names.';
 const gapAdvice =
   'In this scene r4 hears of the change in slot 2, and has missed slot 1. The old members choose slot 1. So take the new members only when you apply the change, and not when you learn that it is chosen.';
 const keepAdvice =
@@ -161,6 +163,33 @@ function behindAnOutsider(subject: Subject<ReplicatedLog>): void {
   for (let trips = 0; trips < 2; trips++) hand.roundTrip('r3', 'r4');
 }
 
+/** The promise of the new member is for an earlier ballot, and older than its vote. */
+function latePromiseOfANewMember(subject: Subject<ReplicatedLog>): void {
+  const invariants = [...lawsWith(lateAdvice), { ...noAppendIsLost, advice: lateAdvice }];
+  const hand = new ByHand(subject.cluster({ nodes, invariants, network, isByHand: true }));
+  hand.wakeUntilSent('r3');
+  hand.deliverFirst('r3', 'r4', Infinity);
+  hand.wake('r1', ALONE_MS);
+  hand.roundTrip('r1', 'r2');
+  askOnce(hand, 'c1', 'r1', { kind: 'members', replicas: ['r4'] });
+  hand.roundTrip('r1', 'r2');
+  // r4 misses the news of the change, and chooses b. Only r1 knows that.
+  hand.lose('r1', 'r4');
+  hand.wake('r1');
+  hand.roundTrip('r1', 'r4');
+  hand.lose('r1', 'r4');
+  askOnce(hand, 'c2', 'r1', append('x', 'b'));
+  hand.roundTrip('r1', 'r4');
+  hand.wake('r3', 3 * ALONE_MS);
+  for (let trips = 0; trips < 2; trips++) hand.roundTrip('r3', 'r2');
+  // A leader may begin a new ballot for the new members.
+  hand.wake('r3', ROUND_TRIP_MS);
+  hand.lose('r3', 'r4');
+  hand.deliverFirst('r4', 'r3', 1);
+  askOnce(hand, 'c3', 'r3', append('x', 'c'));
+  hand.roundTrip('r3', 'r4');
+}
+
 function changeBehindAHole(subject: Subject<ReplicatedLog>): void {
   const invariants = [...lawsWith(gapAdvice), { ...noAppendIsLost, advice: gapAdvice }];
   const hand = new ByHand(subject.cluster({ nodes, invariants, network, isByHand: true }));
@@ -225,5 +254,6 @@ export const foundBehind: LabTest = labTest<ReplicatedLog>({
     behindAnOutsider(subject);
     changeBehindAHole(subject);
     higherVoteOfANewMember(subject);
+    latePromiseOfANewMember(subject);
   },
 });
