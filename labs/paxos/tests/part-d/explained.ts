@@ -15,13 +15,14 @@ import {
   missedChange,
 } from '../causes/member-missteps.ts';
 import { ledOnOldPromises } from '../causes/old-promises.ts';
+import { withSceneFirst } from '../causes/scene-first.ts';
 import { partD } from '../part-d.ts';
 import { severalChanges } from './several-changes.ts';
 import { unsavedChange, unsavedSlots, waitsForAll } from '../causes/stalled-handover.ts';
 import { whyTwoValues } from '../causes/two-values.ts';
 import { unseenChanges } from './unseen-changes.ts';
 
-const causes = [
+const missteps = [
   chosenByOthers,
   countedTooSoon,
   ledOnOldPromises,
@@ -29,13 +30,22 @@ const causes = [
   unsavedChange,
   answeredEarly,
   waitsForAll,
-  ...[whyTwoValues, missedChange, whereItStops].map(withGuide),
 ];
+const general = [whyTwoValues, missedChange, whereItStops].map(withGuide);
+const causes = [...missteps, ...general];
 
 export const explainedD: readonly LabTest[] = [
   ...explained(
     [...partD, ...unseenChanges, ...aroundAChange, ...severalChanges, firstMembers],
     ...causes,
   ),
-  ...explained([fewerMembers, foundBehind, outsideLeaders, moreMembers], beforeTheScene, ...causes),
+  ...explained([fewerMembers], beforeTheScene, ...causes),
+  ...explained(
+    [foundBehind],
+    beforeTheScene,
+    ...missteps,
+    withSceneFirst(whyTwoValues),
+    ...general,
+  ),
+  ...explained([outsideLeaders, moreMembers], beforeTheScene, ...causes),
 ];
