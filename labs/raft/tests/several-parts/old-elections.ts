@@ -8,7 +8,7 @@ import { LEADER_WITHIN_MS } from '../cluster-scenes.ts';
 import { runUntilSeen } from '../entries.ts';
 import { electionInvariants } from '../invariants.ts';
 import { holdLink, lose, nextSent } from '../next-message.ts';
-import { raftCluster } from '../raft-cluster.ts';
+import { cutOff, raftCluster } from '../raft-cluster.ts';
 import { stopClock } from '../stopped-clocks.ts';
 
 /** For this long, two servers hold one election after another. */
@@ -64,11 +64,20 @@ export const oldRequests = labTest<Raft>({
       ({ message }) => message.kind === 'RequestVoteReply' && !message.preVote,
     );
     const hasVoted = replies.some(({ message }) => 'voteGranted' in message && message.voteGranted);
+    if (hasVoted || own.some(({ message }) => message.kind === 'RequestVote')) return;
+    const sentence = `s3 has heard no leader for ${waitMs} ms by its own clock, and has not stood for election`;
+    // The old requests are the cause only if s3 stands without them.
+    cutOff(cluster, 's3');
+    const cut = cluster.eventCount;
+    await cluster.runFor(SLOWER * waitMs);
+    const later = cluster.sent(({ node, event }) => node === 's3' && event > cut);
     cluster.expect(
-      hasVoted || own.some(({ message }) => message.kind === 'RequestVote'),
-      `s3 has heard no leader for ${waitMs} ms by its own clock, and has not stood for election. It only refused old requests for its vote`,
+      later.some(({ message }) => message.kind === 'RequestVote'),
+      `${sentence}. Nor has it in another ${waitMs} ms, in which no message reached it`,
       replies.at(-1),
+      'The election timer of s3 does not run, or runs for longer than ELECTION_TIMEOUT_MAX_MS. A follower and a candidate always have one: do not cancel it when you refuse a request or step down, and set it again when it fires.',
     );
+    cluster.expect(false, `${sentence}. It only refused old requests for its vote`, replies.at(-1));
   },
 });
 
