@@ -101,6 +101,9 @@ export const aRoundOfAnEarlierTerm = labTest<Raft>({
     if (cluster.nowMs > arrivesMs) return;
     cluster.request(leader, { kind: 'read', key: 'x', by: 'index' });
     await cluster.runFor(arrivesMs + 3 * HEARTBEAT_MS - cluster.nowMs);
+    // A leader may note the old rounds, and look at them only when the next read arrives.
+    cluster.request(leader, { kind: 'read', key: 'x', by: 'index' });
+    await cluster.runFor(HEARTBEAT_MS);
     expectLinearizable(cluster);
     cluster.resume(leader);
     cluster.heal();
