@@ -78,7 +78,7 @@ const slowAnswers = labTest<Raft>({
   reading: { work: 'ongaro-2014', section: '§6.4.1, Using clocks to reduce messaging' },
   guide:
     'The followers wait from when your heartbeat reached them, and you hear of it later, perhaps much later. The only moment that is ' +
-    'surely earlier is the one at which you sent it: the lease begins there.',
+    'surely earlier is the one at which you sent it: the lease begins there. A server that has stepped down has no lease, also if it hears the next leader.',
   run: async (subject, { seed }) => {
     for (let round = 0; round < 6; round++) {
       const cluster = raftCluster(subject, {
