@@ -185,7 +185,7 @@ const justElected = labTest<Raft>({
   title: 'a leader that was just elected reads nothing before it has committed in its own term',
   reading: { work: 'ongaro-2014', section: '§6.4, Processing read-only queries more efficiently' },
   guide:
-    'A new leader has all committed entries, but its commitIndex may be behind. Let reads wait until it has committed an entry of its own term.',
+    'A new leader has all committed entries, but its commitIndex may be behind. Let reads wait until it has committed an entry of its own term. Look into the store when you answer, and not when the read arrives.',
   run: async (subject) => {
     const cluster = raftCluster(subject, { servers: 5, invariants });
     for (const value of ['a', 'b', 'c']) {
