@@ -121,3 +121,12 @@ test.each<[mistake: string, id: string, edit: Edit, cause: RegExp, advice: RegEx
   expect(found.sentence).toMatch(cause);
   expect(found.advice).toMatch(advice);
 });
+
+test('D8 names the end of the snapshot when prevLogTerm is undefined', async () => {
+  const edits = [
+    ['replication.ts', 'nextIndex <= log.snapshotIndex', 'nextIndex < log.snapshotIndex'],
+    ['replication.ts', 'Math.max(nextIndex - 1, log.snapshotIndex)', 'nextIndex - 1'],
+    ['replication.ts', 'termAt(log, prevLogIndex) ?? 0', 'termAt(log, prevLogIndex)'],
+  ] as const;
+  expect((await findingWith('raft', edits, 'D8')).advice).toContain('also if the two are equal');
+});

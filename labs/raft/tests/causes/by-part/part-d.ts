@@ -17,6 +17,7 @@ import { acknowledgedInVain, snapshotLoop } from '../snapshot-loops.ts';
 import { snapshotMisstep } from '../snapshot-steps.ts';
 import { changedSnapshotTerm } from '../snapshot-terms.ts';
 import { inABareStall } from '../step-explainers.ts';
+import { termInsideASnapshot } from '../undefined-term.ts';
 import { discardedPredecessor } from '../unknown-terms.ts';
 import { shortenedLog } from '../unsaved-logs.ts';
 import { unsentEntry } from '../unsent-entries.ts';
@@ -28,7 +29,7 @@ export const explainedD = {
     {
       of: 'example',
       causes: [misplacedRecord, firstMisstep, lostSnapshot, snapshotMisstep],
-      stops: [misplacedWrite, stepBeforeStop],
+      stops: [misplacedWrite, stepBeforeStop, termInsideASnapshot],
     },
     {
       of: ['D6'],
