@@ -8,13 +8,19 @@ import type { Launch } from './world/process.ts';
 import { refusals } from './world/promise.ts';
 import { World } from './world/world.ts';
 
+/** An endless loop that prints would fill the memory with its trace. */
+const MOST_LINES = 10_000;
+const TOO_MANY_LINES = `this event printed more than ${MOST_LINES.toLocaleString('en')} lines, and the rest is left out`;
+
 /** The function that a bundle's script evaluates to. */
 export type Main = (globals: object, module: (name: string) => unknown) => unknown;
 
 /** All that a node needs to run a service. */
-interface Program extends Launch {
+interface Program extends Omit<Launch, 'print'> {
   readonly main: Main;
   readonly chunkBytes: number;
+  /** Makes the stacks in a printed text name the service's own files. */
+  readonly withPlaces: (text: string) => string;
   /** Words an error that a listener of `process` has taken. */
   readonly toldTaken: (error: unknown) => string;
 }
@@ -30,11 +36,13 @@ export class HostedService implements HostedNode {
   readonly #rescue: Rescue;
   readonly #context: NodeContext;
   readonly #refusals = new Set<string>();
+  /** The lines of the present event. */
+  #printed = 0;
 
   constructor(program: Program, context: NodeContext) {
     this.#program = program;
     this.#context = context;
-    this.#world = new World(context, program);
+    this.#world = new World(context, { ...program, print: (text) => this.#print(text) });
     this.#rescue = rescueBy(this.#world.globals.process, (error) => {
       const sentence = program.toldTaken(error);
       context.log(sentence);
@@ -74,6 +82,7 @@ export class HostedService implements HostedNode {
   #run(event: () => void): void {
     const { chunkBytes } = this.#program;
     chunkSize.bytes = chunkBytes;
+    this.#printed = 0;
     try {
       loopWatch.run(() => jobs.run(event, this.#rescue));
     } catch (error) {
@@ -85,6 +94,11 @@ export class HostedService implements HostedNode {
       this.#printRefusals();
     }
     this.#world.flush();
+  }
+
+  #print(text: string): void {
+    if (++this.#printed <= MOST_LINES) this.#context.log(this.#program.withPlaces(text));
+    else if (this.#printed === MOST_LINES + 1) this.#context.log(TOO_MANY_LINES);
   }
 
   /** Prints each refusal once, in the output of the service. A run that passes shows no output, so it also warns. */

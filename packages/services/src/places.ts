@@ -5,7 +5,7 @@ import { unwatchedColumn } from './watched-loops.ts';
 const BUNDLE = '.bundle.js';
 
 /** A line of a printed stack. `inspect` begins an error's fields after the last one. */
-const FRAME = /\n +at .*?(?= \{$|,$|$)/gm;
+const FRAME = /\n +at .*(?::\d+:\d+\)?|\(<anonymous>\))(?= \{$|,$|$)/gm;
 
 /** Turns places in the script of a service into places in its own files: `src/store.ts:12:5`. */
 export class Places {
@@ -34,7 +34,7 @@ export class Places {
     const isOwn = (frame: string) => this.#pieces(frame).some(({ place }) => place !== undefined);
     const short = text.replaceAll(FRAME, (frame) => (isOwn(frame) ? frame : ''));
     return this.#pieces(short)
-      .map(({ place = '', rest }) => `${place}${rest}`)
+      .map(({ place = '<simulation>', rest }, at) => (at === 0 ? rest : `${place}${rest}`))
       .join('');
   }
 

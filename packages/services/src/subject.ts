@@ -7,6 +7,12 @@ import type { Service } from './service.ts';
 const WAIT_WITH_A_TIMER =
   'While a loop runs, no message arrives and the clock stands still. To wait, await a timer';
 
+/** `fetch failed` says nothing without its cause. */
+function withCause(thrown: unknown): string {
+  const cause = thrown instanceof Error ? thrown.cause : undefined;
+  return cause instanceof Error ? `${messageOf(thrown)} (${cause.message})` : messageOf(thrown);
+}
+
 /** Requests and responses of services over HTTP, as tests see them. */
 export interface HttpProtocol {
   readonly message: unknown;
@@ -42,7 +48,7 @@ export function servicesAsSubject(services: Readonly<Record<string, Service>>): 
     explain: (thrown) => {
       const [place] = all.flatMap((service) => service.placeOf(thrown) ?? []);
       return {
-        message: messageOf(thrown),
+        message: withCause(thrown),
         ...(place !== undefined && { place }),
         ...(thrown instanceof EndlessLoop && { isHang: true, cure: WAIT_WITH_A_TIMER }),
       };

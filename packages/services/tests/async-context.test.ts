@@ -47,6 +47,10 @@ const CASES = Object.entries({
     await once(storage.run('a', () => net.connect(port, host, look).on('data', look)), 'close');`,
   'a server has the store of its listen': `
     await text(await storage.run('a', () => serve((_, response) => { look(); response.end(); })));`,
+  'a listener on process has the store of the error': `
+    process.once('uncaughtException', look).once('unhandledRejection', look);
+    storage.run('a', () => setTimeout(() => { throw new Error('x'); }, 1)); await sleep(20);
+    storage.run('b', () => { Promise.reject(new Error('x')); }); await sleep(20);`,
   'a callback of crypto keeps the store': `
     await new Promise((resolve) => storage.run('a', () => crypto.randomBytes(1, () => resolve(look()))));`,
 });

@@ -2,6 +2,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { clusterProperty, requests, runTests, scene } from '@netsplit/harness';
+import { TraceText, TraceWriter } from '@netsplit/simulator';
 import { servicesAsSubject } from '../src/index.ts';
 import { running, serviceOf } from './service-in.ts';
 
@@ -37,6 +38,32 @@ test.for([
   }
   expect(error.message).toContain('a loop has not ended');
   expect(service.placeOf(error)).toMatch(/service\.ts:2:/);
+});
+
+test('a loop that fills a list is stopped before V8 ends the process', async () => {
+  const service = await serviceOf(`const all = []; for (;;) all.push(1);`);
+  expect(() => running(service, { count: 1 }).simulation.runFor(10)).toThrow('500 MB of memory');
+});
+
+test('a loop with slow turns is stopped after few of them', async (context) => {
+  const service = await serviceOf(`import { pbkdf2Sync } from 'node:crypto';
+    for (let turn = 1; turn < 200; turn++) pbkdf2Sync('a', 'b', 30_000, 64, 'sha512');`);
+  hurry(context);
+  expect(() => running(service, { count: 1 }).simulation.runFor(10)).toThrow('has not ended');
+});
+
+test('a trace keeps the first 10,000 lines that one event prints', async () => {
+  const service = await serviceOf(`for (let n = 1; n <= 20_000; n++) console.log('line', n);
+    setTimeout(() => console.log('next event'), 1);`);
+  const text = new TraceText();
+  const { simulation } = running(service, { count: 1, record: new TraceWriter(text) });
+  simulation.runFor(10);
+  simulation.close();
+  expect(text.toString().match(/line 1000[01]\b|more than 10,000 lines|next event/g)).toEqual([
+    'line 10000',
+    'more than 10,000 lines',
+    'next event',
+  ]);
 });
 
 test('each event has the whole limit, and loops keep their labels and scopes', async (context) => {

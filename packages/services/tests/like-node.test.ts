@@ -33,7 +33,16 @@ test.each([
      return seen.join();`,
     'true',
   ],
-  [`process.env.PORT = 80; return process.env.PORT;`, '80'],
+  [`return structuredClone(process.env).PORT === undefined;`, true],
+  [
+    `const c = new AbortController(), bus = new EventTarget();
+     let count = 0;
+     bus.addEventListener('x', () => count++, { signal: c.signal });
+     c.abort();
+     bus.dispatchEvent(new Event('x'));
+     return count;`,
+    0,
+  ],
   [`return (await promisify(pbkdf2)('a', 'b', 1, 4, 'sha1')).length;`, 4],
 ])('%s', async (body, result) => {
   expect(await resultOf(body)).toBe(result);
@@ -50,7 +59,7 @@ test('a class that mentions itself keeps its name', async () => {
 
 test('a printed error names the lines of the service, and no others', async () => {
   const service = await serviceOf(`setTimeout(function lose() {
-    console.error(Object.assign(new Error('lost'), { code: 1 }));
+    console.error(Object.assign(new Error('lost\\n  at most once'), { code: 1 }));
     process.stdout.write(JSON.stringify(new Error('quoted').stack));
   }, 1);`);
   const text = new TraceText();
@@ -59,7 +68,19 @@ test('a printed error names the lines of the service, and no others', async () =
   simulation.close();
   const places = text.toString().match(/[\w.]+:\d+:\d+/g) ?? [];
   expect(places.slice(0, 2)).toEqual(['service.ts:2:33', 'service.ts:3:41']);
+  expect(text.toString()).toContain('at most once');
   expect(text.toString()).not.toContain('.bundle.js');
+});
+
+test('a fetch that fails names its line', async () => {
+  const service = await serviceOf(`await null;\nawait fetch('http://localhost:81/');`);
+  let error: unknown;
+  try {
+    running(service, { count: 1 }).simulation.runFor(100);
+  } catch (thrown) {
+    error = (thrown as Error).cause;
+  }
+  expect(service.placeOf(error)).toMatch(/service\.ts:2:7$/);
 });
 
 test('nothing catches process.exit', async () => {

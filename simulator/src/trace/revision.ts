@@ -8,6 +8,6 @@
  * 4. A jump of the clock moves neither a service's timers nor its `performance.now()`, which begins at 0 after a restart. Runs of labs are unchanged.
  * 5. A timer with a positive delay waits at least a microsecond. Before, a delay below half of one was rounded to 0.
  * 6. A service goes on after an error that its listener on `process` takes, callbacks run between two chunks of its data, and a signal closes its server. Runs of labs are unchanged.
- * 7. In a service, `fetch` has its default time-outs, `AsyncLocalStorage` works, and `process.env` holds only texts. Runs of labs are unchanged.
+ * 7. In a service, `fetch` has its default time-outs, and `AsyncLocalStorage` and a lookup of `localhost` work. Runs of labs are unchanged.
  */
 export const SIMULATOR_REVISION = 7;

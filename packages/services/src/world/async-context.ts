@@ -17,6 +17,18 @@ export function within<Result>(context: AsyncContext, call: () => Result): Resul
   }
 }
 
+/**
+ * Like {@link carried}, for a callback that no other code of the service has called. The context stays after it, so that a
+ * listener on `process` finds the stores of an error.
+ */
+export function resuming(callback: () => void): () => void {
+  const context = asyncContext.current;
+  return () => {
+    asyncContext.current = context;
+    callback();
+  };
+}
+
 /** Returns a function that calls `call` in the present context. */
 export function carried<Args extends unknown[], Result>(
   call: (...args: Args) => Result,

@@ -121,10 +121,7 @@ export class Connection {
   }
 
   receive(packet: Packet): void {
-    within(this.#context, () => this.#receive(packet));
-  }
-
-  #receive(packet: Packet): void {
+    asyncContext.current = this.#context;
     const { run, parts = [], from = 0, got = 0, reset, port } = packet;
     // A late answer to an earlier attempt. ECONNREFUSED would promise that nothing has arrived.
     if (reset === 'refused' && this.#run !== undefined) return;

@@ -1,4 +1,4 @@
-import { asyncContext, carried, NO_STORES } from './async-context.ts';
+import { type AsyncContext, asyncContext, NO_STORES, resuming } from './async-context.ts';
 import { loopWatch } from './loop-watch.ts';
 
 /** More callbacks than this in one event mean an endless loop that waits for nothing. */
@@ -31,7 +31,7 @@ class Jobs {
   #isOpen = false;
   /** The callbacks of the present turn. */
   #count = 0;
-  readonly #rejected = new Set<Rejected>();
+  readonly #rejected = new Map<Rejected, AsyncContext>();
 
   add(job: () => void): void {
     this.#expectOpen();
@@ -56,7 +56,7 @@ class Jobs {
   }
 
   rejected(promise: Rejected): void {
-    this.#rejected.add(promise);
+    this.#rejected.set(promise, asyncContext.current);
   }
 
   handled(promise: Rejected): void {
@@ -77,9 +77,10 @@ class Jobs {
         this.#call(turn, rescue);
         this.#drain(rescue);
         // The loop also visits the promises that a listener rejects.
-        for (const promise of this.#rejected) {
+        for (const [promise, context] of this.#rejected) {
           this.#rejected.delete(promise);
           this.#countCallback();
+          asyncContext.current = context;
           rescue.rejection(promise);
           this.#drain(rescue);
         }
@@ -134,7 +135,7 @@ class Jobs {
 
 /** Each callback begins without stores, so most need no context. */
 function inContext(job: () => void): () => void {
-  return asyncContext.current === NO_STORES ? job : carried(job);
+  return asyncContext.current === NO_STORES ? job : resuming(job);
 }
 
 export const jobs = new Jobs();

@@ -1,48 +1,95 @@
+import { getHeapStatistics } from 'node:v8';
+
 /** One event may compute for so long. A right service may hash passwords for a second or two. */
 const LIMIT_MS = 5000;
 
-/** After the limit, the loops go on for so long. A loop that begins again meanwhile lies inside the endless one. */
-const OBSERVED_MS = 500;
+/** One event may take so much memory. V8 ends the whole process when a list reaches 900 MB. */
+const LIMIT_MB = 500;
 
-const TURNS_BETWEEN_LOOKS = 200;
+/** Processor time and memory are read once in this much real time. */
+const BETWEEN_READINGS_MS = 20;
 
-/** A loop of a service ran for too long within one event. */
+/** Quick loops look at the clock once in so many turns, and slow ones in each. */
+const MOST_TURNS_BETWEEN_LOOKS = 256;
+
+/** After a limit, the loops go on for so long. A loop that begins again meanwhile lies inside the endless one. */
+const OBSERVED = { ms: 500, turns: 1_000_000 };
+
+/** A loop of a service reached a limit within one event. */
 export class EndlessLoop extends Error {
   override readonly name = 'EndlessLoop';
+}
 
-  constructor() {
-    super(`a loop has not ended after ${LIMIT_MS / 1000} s of processor time`);
+interface Reading {
+  readonly realMs: number;
+  readonly processorMs: number;
+  readonly heapMb: number;
+}
+
+function read(): Reading {
+  const { user, system } = process.cpuUsage();
+  const heapMb = getHeapStatistics().used_heap_size / 1e6;
+  return { realMs: performance.now(), processorMs: (user + system) / 1000, heapMb };
+}
+
+function reachedLimit(first: Reading, now: Reading): string | undefined {
+  if (now.heapMb - first.heapMb > LIMIT_MB) return `it took ${LIMIT_MB} MB of memory`;
+  // Real time also passes in a debugger, and processor time in other threads.
+  const ms = Math.min(now.realMs - first.realMs, now.processorMs - first.processorMs);
+  return ms > LIMIT_MS ? `${LIMIT_MS / 1000} s of processor time` : undefined;
+}
+
+/** Measures one event, from the first turn of a loop. */
+class Meter {
+  first: Reading | undefined;
+  last: Reading | undefined;
+  #lookedMs = performance.now();
+  #readMs = this.#lookedMs;
+  #turns = 1;
+
+  /** Takes a reading if one is due. @returns the number of turns until the next look */
+  look(): number {
+    const nowMs = performance.now();
+    const isSlow = nowMs - this.#lookedMs > BETWEEN_READINGS_MS;
+    this.#turns = isSlow ? 1 : Math.min(2 * this.#turns, MOST_TURNS_BETWEEN_LOOKS);
+    this.#lookedMs = nowMs;
+    if (nowMs - this.#readMs > BETWEEN_READINGS_MS) {
+      this.#readMs = nowMs;
+      this.last = read();
+      this.first ??= this.last;
+    }
+    return this.#turns;
   }
 }
 
-function processorMs(): number {
-  const { user, system } = process.cpuUsage();
-  return (user + system) / 1000;
+/** The time after a limit, in which the watch finds the endless loop among those that turn. */
+interface Observation {
+  readonly limit: string;
+  readonly sinceMs: number;
+  turns: number;
+  nextLook: number;
 }
 
 /** Stops an event that does not end. The loops of a bundle call it, and name themselves by a number. */
 class LoopWatch {
   /** Each turn of a loop lowers this number, and calls `look` below 0. */
-  left = TURNS_BETWEEN_LOOKS;
-  /** The loops that have begun since the limit was reached. Undefined before that. */
+  left = 0;
+  /** The loops that have begun since a limit was reached. Undefined before that. */
   begun: Set<number> | undefined;
-  #first: { readonly realMs: number; readonly processorMs: number } | undefined;
-  /** The processor time at which the limit was reached. */
-  #reachedMs = 0;
-  #observedMs = 0;
-  #observedTurns = 0;
+  #meter: Meter | undefined;
+  #observation: Observation | undefined;
   #error: EndlessLoop | undefined;
 
   /** @throws {EndlessLoop} also if the service has caught it */
   run(event: () => void): void {
+    this.#reset();
     try {
       event();
       this.expectNoStop();
     } catch (thrown) {
       throw this.#error ?? thrown;
     } finally {
-      this.left = TURNS_BETWEEN_LOOKS;
-      this.begun = this.#first = this.#error = undefined;
+      this.#reset();
     }
   }
 
@@ -53,27 +100,30 @@ class LoopWatch {
 
   look(loop: number): void {
     this.expectNoStop();
-    if (this.begun === undefined) return this.#lookAtLimit();
-    if (this.#observedTurns++ % TURNS_BETWEEN_LOOKS === 0)
-      this.#observedMs = processorMs() - this.#reachedMs;
+    const meter = (this.#meter ??= new Meter());
+    if (this.#observation !== undefined) return this.#observe(loop, meter, this.#observation);
+    this.left = meter.look() - 1;
+    const { first, last } = meter;
+    const limit = first && last && reachedLimit(first, last);
+    if (last === undefined || limit === undefined) return;
+    this.left = 0;
+    this.begun = new Set();
+    this.#observation = { limit, sinceMs: last.processorMs, turns: 0, nextLook: 0 };
+  }
+
+  #observe(loop: number, meter: Meter, observation: Observation): void {
+    if (++observation.turns >= observation.nextLook) observation.nextLook += meter.look();
+    const ms = (meter.last?.processorMs ?? 0) - observation.sinceMs;
+    const share = Math.max(ms / OBSERVED.ms, observation.turns / OBSERVED.turns);
     // An endless recursion begins all its loops again, so these are stopped in the end, too.
-    if (this.#observedMs < OBSERVED_MS * (this.begun.has(loop) ? 4 : 1)) return;
-    this.#error = new EndlessLoop();
+    if (share < (this.begun?.has(loop) === true ? 4 : 1)) return;
+    this.#error = new EndlessLoop(`a loop has not ended after ${observation.limit}`);
     throw this.#error;
   }
 
-  /** Real time also passes in a debugger, and processor time in other threads. So both have to reach the limit. */
-  #lookAtLimit(): void {
-    const realMs = performance.now();
-    this.#first ??= { realMs, processorMs: processorMs() };
-    const isOver =
-      realMs - this.#first.realMs > LIMIT_MS && processorMs() - this.#first.processorMs > LIMIT_MS;
-    if (!isOver) this.left = TURNS_BETWEEN_LOOKS;
-    else {
-      this.begun = new Set();
-      this.#reachedMs = processorMs();
-      this.#observedTurns = 0;
-    }
+  #reset(): void {
+    this.left = 0;
+    this.begun = this.#meter = this.#observation = this.#error = undefined;
   }
 }
 

@@ -17,8 +17,7 @@ export class ServiceExit extends Error {
 export interface Launch {
   readonly path: string;
   readonly env: Readonly<Record<string, string>>;
-  /** Makes the stacks in a printed text name the service's own files. */
-  readonly withPlaces: (text: string) => string;
+  readonly print: (text: string) => void;
 }
 
 /** The part of `process` that the simulation calls. This module's declarations are published, so they name no type of Node.js. */
@@ -27,7 +26,7 @@ export interface Process {
 }
 
 /** `process`, as a service sees it that is alone on its machine. */
-export function processOf(context: NodeContext, { path, env, withPlaces }: Launch): Process {
+export function processOf(context: NodeContext, { path, env, print }: Launch): Process {
   const uptimeMs = stopwatchOn(context);
   const nanoseconds = () => BigInt(Math.round(uptimeMs() * 1e6));
   const hrtime = Object.assign(
@@ -40,15 +39,12 @@ export function processOf(context: NodeContext, { path, env, withPlaces }: Launc
   const stream = {
     isTTY: false,
     write: (text: unknown) => {
-      context.log(withPlaces(String(text).replace(/\n$/, '')));
+      print(String(text).replace(/\n$/, ''));
       return true;
     },
   };
   return Object.assign(new EventEmitter(), usageMembers, {
-    env: new Proxy(
-      { ...env },
-      { set: (all, name, value) => Reflect.set(all, name, String(value)) },
-    ),
+    env: { ...env },
     argv: ['node', path],
     execArgv: [],
     pid: 1,
@@ -61,7 +57,7 @@ export function processOf(context: NodeContext, { path, env, withPlaces }: Launc
     stdout: stream,
     stderr: stream,
     hrtime,
-    emitWarning: (warning: unknown) => context.log(String(warning)),
+    emitWarning: (warning: unknown) => print(String(warning)),
     cwd: () => '/',
     uptime: () => uptimeMs() / 1000,
     nextTick: (callback: (...args: unknown[]) => void, ...args: unknown[]) =>

@@ -20,7 +20,8 @@ function guardOf(listener: Listener): Listener {
       });
     }
   }
-  guards.set(listener, guard);
+  // For the option `signal`, Node.js removes the guard through `removeEventListener`.
+  guards.set(listener, guard).set(guard, guard);
   return guard;
 }
 

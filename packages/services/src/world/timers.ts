@@ -1,5 +1,5 @@
 import type { NodeContext } from '@netsplit/simulator';
-import { carried } from './async-context.ts';
+import { resuming } from './async-context.ts';
 
 type Callback = (...args: unknown[]) => unknown;
 
@@ -81,7 +81,7 @@ export class Timers {
     // Like Node.js, it waits for at least a millisecond, also if the delay is no number.
     const wanted = Number(delayMs);
     const ms = kind === 'immediate' ? 0 : wanted >= 1 && wanted <= 2 ** 31 - 1 ? wanted : 1;
-    const run = carried(() => callback.apply(timeout, [...args]));
+    const run = resuming(() => callback.apply(timeout, [...args]));
     const timeout: Timeout = new Timeout(
       this,
       `${kind} ${++this.#count}`,
@@ -96,7 +96,7 @@ export class Timers {
   /** Sets a time-out of `fetch` itself. Its name has a count of its own, and gives no number that the service could clear. */
   setForFetch(callback: () => void, delayMs: number): Timeout {
     const name = `fetch time-out ${++this.#fetchCount}`;
-    const timeout = new Timeout(this, name, carried(callback), delayMs, false);
+    const timeout = new Timeout(this, name, resuming(callback), delayMs, false);
     this.start(timeout);
     return timeout;
   }

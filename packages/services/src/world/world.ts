@@ -110,7 +110,7 @@ function globalsOf(
     AbortController,
     AbortSignal: abortSignalOn(timers),
     process: processOf(context, launch),
-    console: consoleOf((text) => context.log(launch.withPlaces(text))),
+    console: consoleOf(launch.print),
     WebSocket: refused('WebSocket'),
     Worker: refused('Worker'),
     BroadcastChannel: refused('BroadcastChannel'),

@@ -25,6 +25,14 @@ export const MODULES: readonly Habit[] = [
     [[{ address: '127.0.0.1', family: 4 }], ['127.0.0.1', 4]],
   ],
   [
+    'a lookup gives a promise of an address',
+    `return [await util.promisify(dns.lookup)('localhost', 4), await dns.promises.lookup('::1')];`,
+    [
+      { address: '127.0.0.1', family: 4 },
+      { address: '::1', family: 6 },
+    ],
+  ],
+  [
     'a large random integer may be odd',
     `return Array.from({ length: 40 }, () => crypto.randomInt(2 ** 40)).some((n) => n % 2 === 1);`,
     true,

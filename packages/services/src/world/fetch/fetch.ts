@@ -23,8 +23,10 @@ const MOST_REDIRECTS = 20;
 
 /** `fetch` between the services of the cluster. */
 export function fetchOver(client: HttpClient, timers: Timers): Fetch {
-  return (target, given): SimulatedPromise<Response> =>
-    new SimulatedPromise((resolve, reject) => {
+  return (target, given): SimulatedPromise<Response> => {
+    // It is made now, so that its stack has the line of the call.
+    const failure = new TypeError('fetch failed', { cause: undefined });
+    return new SimulatedPromise((resolve, reject) => {
       const options =
         target instanceof Request ? optionsOf(new Request(target, given)) : (given ?? {});
       const { signal, redirect = 'follow' } = options;
@@ -36,7 +38,7 @@ export function fetchOver(client: HttpClient, timers: Timers): Fetch {
       };
       const fail = (cause: Error): void => {
         signal?.removeEventListener('abort', abort);
-        reject(new TypeError('fetch failed', { cause }));
+        reject(Object.assign(failure, { cause }));
       };
       const ask = (url: URL, content: Content, redirects: number): void => {
         const take = (response: HttpResponse): void => {
@@ -73,6 +75,7 @@ export function fetchOver(client: HttpClient, timers: Timers): Fetch {
       ask(new URL(target instanceof Request ? target.url : target), requestOf(options), 0);
       signal?.addEventListener('abort', abort, { once: true });
     });
+  };
 }
 
 type Content = Omit<HttpRequest, 'path'>;

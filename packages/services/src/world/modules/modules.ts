@@ -1,7 +1,7 @@
 import { AsyncLocalStorage, AsyncResource } from './async-hooks.ts';
 import { consumersMembers } from './consumers.ts';
 import { diagnosticsMembers } from './diagnostics.ts';
-import { lookup } from './dns.ts';
+import { lookup, promisedLookup } from './dns.ts';
 import { eventsModule } from './events.ts';
 import { osMembers } from '../machine.ts';
 import { NotSimulated } from '../promise.ts';
@@ -94,7 +94,9 @@ export function moduleFor(name: string, world: Parts): unknown {
     case 'diagnostics_channel':
       return Object.assign(absent(name), diagnosticsMembers);
     case 'dns':
-      return Object.assign(absent(name), { lookup });
+      return Object.assign(absent(name), { lookup, promises: moduleFor('dns/promises', world) });
+    case 'dns/promises':
+      return Object.assign(absent(name), { lookup: promisedLookup });
     case 'readline':
       return Object.assign(absent(name), { createInterface });
     case 'tty':
