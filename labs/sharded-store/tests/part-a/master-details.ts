@@ -15,6 +15,7 @@ import {
   store,
 } from '../store.ts';
 import { toldRequest } from '../told.ts';
+import { expectRetryWhileBusy } from './busy-master.ts';
 import { movedShard } from './moved-shard.ts';
 
 const assignment = { work: 'chang-2006', section: '5.2 Tablet Assignment' };
@@ -114,6 +115,7 @@ const overtakenRequest = labTest<ShardedStore>({
       'm1 answers join g2 with a configuration without g2. It could not reach the log when it was asked, and was asked for join g3 next',
       early,
     );
+    await expectRetryWhileBusy(subject);
   },
 });
 
