@@ -15,7 +15,9 @@ import {
   takenOverAgain,
 } from './causes/first-wrong-answer.ts';
 import { deletedWhenSent, onlyFirstShard, returnedShardDeleted } from './causes/misread-entry.ts';
+import { skippedConfiguration } from './causes/skipped-configuration.ts';
 import { copiesUnderWay, sharedNumbers, unansweredCopy } from './causes/taken-for-a-copy.ts';
+import { vanishedValue } from './causes/vanished-value.ts';
 import { writeTrail } from './causes/write-trail.ts';
 import * as partB from './part-b/explained.ts';
 import * as deliveries from './part-c/any-delivery.ts';
@@ -58,9 +60,11 @@ const OF_SEARCHES = [
 const EXPLAINERS: Readonly<Record<string, readonly Explainer<ShardedStore>[]>> = {
   B1: [sharedNumbers],
   B3: [unansweredCopy, copiesUnderWay],
-  C1: [onlyFirstShard],
-  C3: OF_MOVES,
+  C1: [onlyFirstShard, vanishedValue],
+  C3: [...OF_MOVES, skippedConfiguration],
   C4: OF_MOVES,
+  C6: OF_MOVES,
+  C7: OF_MOVES,
   C11: [trailOfDouble],
   C18: OF_SEARCHES,
   C19: OF_SEARCHES,

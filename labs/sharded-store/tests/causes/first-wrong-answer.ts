@@ -151,10 +151,15 @@ export const performedWhileWaiting: Cause = (cluster, wrong, earlier) => {
     for (const { event, entry } of entriesReadBy(cluster, from, sentBy)) {
       const number = givingNumber(entry, shard, groupOf(from));
       if (number === undefined || number <= (stop?.data.number ?? 0)) continue;
+      const stopped = stop === undefined ? '' : `${from} gave the shard away at #${stop.event}. `;
+      const former =
+        stop === undefined
+          ? ''
+          : ` Check also that #${stop.event} takes the shard out of those that ${from} serves.`;
       return {
-        sentence: `At #${event}, ${from} read configuration ${number}, which gives shard ${shard} to ${groupOf(from)}. It answered ${told(command.request)} at #${sentBy}, and had not output 'serves' for that move`,
+        sentence: `${stopped}At #${event}, ${from} read configuration ${number}, which gives shard ${shard} to ${groupOf(from)}. It answered ${told(command.request)} at #${sentBy}, and had not output 'serves' for that move`,
         at: reply,
-        advice: `The configuration alone does not make a shard yours. Refuse or keep its commands until its data have come out of the log. Perform none on an empty shard, or on the one that your group had earlier.${refusal}`,
+        advice: `The configuration alone does not make a shard yours. Refuse or keep its commands until its data have come out of the log. Perform none on an empty shard.${former}${refusal}`,
       };
     }
   }

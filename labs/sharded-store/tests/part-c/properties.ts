@@ -6,6 +6,7 @@ import { groupOf } from '../../given.ts';
 import { expectLinearizable } from '../history.ts';
 import { theLeaderFailed } from '../part-a/properties.ts';
 import { invariants } from '../rules.ts';
+import { earlyHandover } from '../causes/early-handover.ts';
 import { firstUnanswered } from '../causes/stall.ts';
 import { writeTrail } from '../causes/write-trail.ts';
 import { LOSSY_WITHIN_MS, join, leave, move } from '../store.ts';
@@ -79,7 +80,7 @@ const alwaysLinearizable = clusterProperty<ShardedStore>({
 });
 
 export const partCProperties: readonly LabTest[] = [
-  explainedTest<ShardedStore>(alwaysLinearizable, (cluster, violation) =>
+  explainedTest<ShardedStore>(alwaysLinearizable, earlyHandover, (cluster, violation) =>
     violation.kind === 'expectation' ? writeTrail(cluster, violation, guide) : undefined,
   ),
 ];
