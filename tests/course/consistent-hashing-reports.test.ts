@@ -97,12 +97,28 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
   [
     'a leaver that ignores confirmations',
     'E4',
-    /has replied.* n3 keeps sending/,
+    /has replied.* n3 keeps sending.*does not make n3 delete/,
     [
       'member.ts',
       'if (handover?.purpose !== purpose) return;',
       'if (handover?.purpose !== purpose || !this.isMember()) return;',
     ],
+  ],
+  [
+    'a former member that confirms a key and drops it',
+    'E4',
+    /reached n3 .* has neither kept the value nor sent it on/,
+    [
+      'member.ts',
+      'if (keeper === this.id) this.keep(key, versions);',
+      'if (keeper === this.id) this.isMember() && this.keep(key, versions);',
+    ],
+  ],
+  [
+    'a write that a change of the members drops',
+    'E10',
+    /until the partition ended.*do not drop it in onMembers/,
+    ['member.ts', 'this.askAnew();', 'this.coordinated.clear();'],
   ],
   [
     'a leave without keys that waits for a confirmation',

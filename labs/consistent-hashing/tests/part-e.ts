@@ -5,9 +5,13 @@ import type { ConsistentHashing, Request } from '../contract.ts';
 import { FOUNDER } from '../given.ts';
 import { keyWithWalk } from './backlog.ts';
 import { expectArrived } from './causes/missing-value.ts';
+import { expectHandedOver, expectLeft } from './causes/stuck-key.ts';
+import { expectOwnersValues } from './causes/wrong-read.ts';
 import { answeredAlone, storedAlone } from './own-answer.ts';
+import { loseTheFirstAnswers } from './part-e/lost-answer.ts';
 import { expectOutsiderRefuses } from './part-e/refusal.ts';
 import { writeAfterTheLastPoint } from './part-e/ring-end.ts';
+import { confirmSlowly } from './part-e/slow-confirmation.ts';
 import {
   answered,
   EVENTUALLY_MS,
@@ -85,7 +89,7 @@ const anyoneMayBeAsked = labTest<ConsistentHashing>({
       VALUES,
       'Send the key and the value of a put to the owner, and say stored only when the owner has confirmed them. If they went to another member: the ring is that of membersNow(), with STORE_POINTS points for each member and 53 bits.',
     );
-    await expectFound(store, namesUpTo(3), VALUES);
+    await expectOwnersValues(store, namesUpTo(3), VALUES);
     await expectOutsiderRefuses(store, get(store, 'n4', 'k1'), 'is no member');
     await expectOutsiderRefuses(store, put(store, 'n4', 'k1', 'v-k1'), 'is no member');
     // The owner is cut off. No other member may confirm the write for it.
@@ -100,10 +104,12 @@ const anyoneMayBeAsked = labTest<ConsistentHashing>({
       !early.answered,
       `${OF_ANOTHER} belongs to ${owner}, which is cut off, and n1 said ${early.response?.kind}: stored means that the owner has it`,
       early,
+      'Keep the request, and answer it only when the owner has confirmed the write. Sending the value is not enough, nor is a copy of your own. While the owner is silent, ask again: set no time limit.',
     );
     store.heal();
     await answered(store, early);
     await writeAfterTheLastPoint(subject);
+    await loseTheFirstAnswers(subject);
   },
 });
 
@@ -120,10 +126,10 @@ const whoJoinsIsGivenItsKeys = labTest<ConsistentHashing>({
     for (const key of KEYS) await stored(store, 'n2', key, `v-${key}`);
     for (const [index, newcomer] of (['n3', 'n4'] as const).entries()) {
       await answered(store, store.request(newcomer, { kind: 'join', copies: 1 }));
-      await expectKept(store, namesUpTo(3 + index), 1, VALUES);
+      await expectHandedOver(store, namesUpTo(3 + index), VALUES);
     }
     await oneRing(store);
-    await expectFound(store, ['n1'], VALUES);
+    await expectOwnersValues(store, ['n1'], VALUES);
     await keepKeysThatObjectsInherit(subject);
   },
 });
@@ -150,7 +156,7 @@ const whoLeavesGivesItsKeysAway = labTest<ConsistentHashing>({
   run: async (subject) => {
     const store = await storeOf(subject, { nodes: 3, copies: 1 });
     for (const key of KEYS) await stored(store, 'n1', key, `v-${key}`);
-    await answered(store, store.request('n3', { kind: 'leave' }));
+    await expectLeft(store, store.request('n3', { kind: 'leave' }));
     const doneIn = store.responses().at(-1)?.event ?? Infinity;
     for (const key of KEYS) {
       const { values } = await kept(store, 'n3', key);
@@ -163,14 +169,13 @@ const whoLeavesGivesItsKeysAway = labTest<ConsistentHashing>({
     }
     // Until a member hears of the leave, it may hand its new keys back.
     await oneRing(store);
-    await expectKept(
+    await expectHandedOver(
       store,
       namesUpTo(2),
-      1,
       VALUES,
       'Follow the key from n3 on. A member that has not heard of the leave may hand it back. So a node that has left keeps each key that it confirms, and goes on handing over by a timer, also after done. Members take keys from any node.',
     );
-    await expectFound(store, ['n2'], VALUES);
+    await expectOwnersValues(store, ['n2'], VALUES);
     await expectRefused(store, store.request(FOUNDER, { kind: 'leave' }), 'is the founder');
     await expectOutsiderRefuses(store, get(store, 'n3', 'k1'), 'has left');
     await expectOutsiderRefuses(store, put(store, 'n3', 'k1', 'v-k1'), 'has left');
@@ -214,10 +219,9 @@ async function writeToAMemberThatLeft(subject: Subject<ConsistentHashing>): Prom
     }),
   });
   await stored(store, 'n2', key, `v-${key}`);
-  await expectKept(
+  await expectHandedOver(
     store,
     namesUpTo(2),
-    1,
     new Map([[key, [`v-${key}`]]]),
     'A member that left may still be sent writes, by others that have not heard of its leaving. Go on handing over what you keep, also after done.',
   );
@@ -357,6 +361,7 @@ const onlyThisHandoversAnswerCounts = labTest<ConsistentHashing>({
     'more, even if you had the key all the time: send it again under a new number, and wait for the answer to that number.',
   run: async (subject) => {
     await handEachOtherTheSameKeys(subject);
+    await confirmSlowly(subject);
     await hearOldConfirmations(subject);
   },
 });

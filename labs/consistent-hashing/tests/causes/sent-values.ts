@@ -86,15 +86,15 @@ function recentCopies(store: Store, node: NodeId, item: Item): readonly Arrival[
   );
 }
 
-function replyTo(store: Store, { event, from }: Arrival): Arrival | undefined {
+export function replyTo(store: Store, { event, from }: Arrival): Arrival | undefined {
   return store.delivered(({ sentBy, node }) => sentBy === event && node === from)[0];
 }
 
-function isRecent(store: Store, { atMs }: { readonly atMs: number }): boolean {
+export function isRecent(store: Store, { atMs }: { readonly atMs: number }): boolean {
   return atMs > store.nowMs - LATELY_MS;
 }
 
-function contains(message: unknown, { key, value }: Item): boolean {
+export function contains(message: unknown, { key, value }: Item): boolean {
   const text = JSON.stringify(message);
   return text.includes(JSON.stringify(key)) && text.includes(JSON.stringify(value));
 }

@@ -1,6 +1,7 @@
 import { labTest, type Subject } from '@netsplit/harness';
 import type { ConsistentHashing } from '../../contract.ts';
 import { manyKeysOf, oneUnderEach } from '../backlog.ts';
+import { expectWriteAnswered } from '../causes/forgotten-write.ts';
 import { allowForBackoff, patientStoreOf, waitForMinutes } from '../long-outage.ts';
 import { answered, foundBy, listed, expectKept, firstKeyOf, get, kept, put } from '../store.ts';
 import { stored, storeOf } from '../store.ts';
@@ -47,8 +48,9 @@ async function outlastALongCut(subject: Subject<ConsistentHashing>): Promise<voi
     'Keep a key until its new owner has confirmed it, and answer a leave only when no key is left. Neither has a time limit.',
   );
   store.heal();
+  const healedAtMs = store.nowMs;
   await allowForBackoff(store, () => write.answered && read.answered && leave.answered);
-  await answered(store, write);
+  await expectWriteAnswered(store, write, healedAtMs);
   await answered(store, read);
   await answered(store, leave);
   await expectKept(store, ['n1'], 1, oneUnderEach([handed, waiting]));
