@@ -13,6 +13,7 @@ test.for<[changed: string | undefined, isAffected: boolean]>([
   ['tests/course/swim-reports.test.ts', true],
   ['docs/index.md\npackages/harness/src/index.ts', true],
   ['labs/swim/README.md', false],
+  ['simulator/src/trace/revision.ts', false],
   ['labs/raft/tests/part-a.ts\npackages/grader/src/index.ts', false],
 ])('after a change of %j, CI runs the files of swim: %s', ([changed, isAffected]) => {
   vi.stubEnv('NETSPLIT_CHANGED', changed);

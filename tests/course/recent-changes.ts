@@ -27,9 +27,13 @@ const UNDER_EVERY_LAB = [
   'package-lock.json',
 ];
 
+/** It changes no run. It rises after a change of another file, and that file counts. */
+const REVISION = 'simulator/src/trace/revision.ts';
+
 /** Whether a recent change can affect the files `tests/course/<lab>-*.test.ts`. They read no handout. */
 export function isLabAffected(lab: string): boolean {
   const starts = [`labs/${lab}/`, `tests/course/${lab}-`, ...UNDER_EVERY_LAB];
-  const isCause = (file: string): boolean => !file.endsWith('.md') && beginsWithAny(file, starts);
+  const isCause = (file: string): boolean =>
+    !file.endsWith('.md') && file !== REVISION && beginsWithAny(file, starts);
   return changedFiles()?.some(isCause) ?? true;
 }
