@@ -151,15 +151,17 @@ export const performedWhileWaiting: Cause = (cluster, wrong, earlier) => {
     for (const { event, entry } of entriesReadBy(cluster, from, sentBy)) {
       const number = givingNumber(entry, shard, groupOf(from));
       if (number === undefined || number <= (stop?.data.number ?? 0)) continue;
-      const stopped = stop === undefined ? '' : `${from} gave the shard away at #${stop.event}. `;
-      const former =
+      const [stopped, former] =
         stop === undefined
-          ? ''
-          : ` Check also that #${stop.event} takes the shard out of those that ${from} serves.`;
+          ? ['', '']
+          : [
+              `, after it had stopped serving the shard at #${stop.event}`,
+              `Check that #${stop.event} takes the shard out of those that ${from} serves. If it does: `,
+            ];
       return {
-        sentence: `${stopped}At #${event}, ${from} read configuration ${number}, which gives shard ${shard} to ${groupOf(from)}. It answered ${told(command.request)} at #${sentBy}, and had not output 'serves' for that move`,
+        sentence: `${from} answered ${told(command.request)} at #${sentBy}${stopped}. At #${event}, it had read configuration ${number}, which gives shard ${shard} to ${groupOf(from)}, but it had not output 'serves' for that move`,
         at: reply,
-        advice: `The configuration alone does not make a shard yours. Refuse or keep its commands until its data have come out of the log. Perform none on an empty shard.${former}${refusal}`,
+        advice: `${former}The configuration alone does not make a shard yours. Refuse or keep its commands until its data have come out of the log. Perform none on an empty shard.${refusal}`,
       };
     }
   }
