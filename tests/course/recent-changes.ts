@@ -1,9 +1,12 @@
+/** The revision changes no run. It rises after a change of another file, and that file counts. */
+const REVISION = 'simulator/src/trace/revision.ts';
+
 /**
  * The files that have changed lately. CI lists them in `NETSPLIT_CHANGED`, one in each line, and leaves out the slowest tests
  * of the others. Without that list, everything counts as changed.
  */
 const changedFiles = (): readonly string[] | undefined =>
-  process.env['NETSPLIT_CHANGED']?.split('\n');
+  process.env['NETSPLIT_CHANGED']?.split('\n').filter((file) => file !== REVISION);
 
 const beginsWithAny = (file: string, starts: readonly string[]): boolean =>
   starts.some((start) => file.startsWith(start));
@@ -27,13 +30,9 @@ const UNDER_EVERY_LAB = [
   'package-lock.json',
 ];
 
-/** It changes no run. It rises after a change of another file, and that file counts. */
-const REVISION = 'simulator/src/trace/revision.ts';
-
 /** Whether a recent change can affect the files `tests/course/<lab>-*.test.ts`. They read no handout. */
 export function isLabAffected(lab: string): boolean {
   const starts = [`labs/${lab}/`, `tests/course/${lab}-`, ...UNDER_EVERY_LAB];
-  const isCause = (file: string): boolean =>
-    !file.endsWith('.md') && file !== REVISION && beginsWithAny(file, starts);
+  const isCause = (file: string): boolean => !file.endsWith('.md') && beginsWithAny(file, starts);
   return changedFiles()?.some(isCause) ?? true;
 }
