@@ -292,6 +292,12 @@ it('a link that counts for all receivers is shown at the receiver that waits', a
 it.each([
   ['sharded-store', 'gives-away-and-still-serves', 'C3', /after it had stopped serving the shard/],
   ['sharded-store', 'does-not-wait-for-its-shards', 'C3', /had not output 'serves' for it/],
+  [
+    'paxos',
+    'a-waiting-value-beats-later-promises',
+    'D25',
+    /to do +In this scene the promise of r2/,
+  ],
   ['paxos', 'answers-a-chosen-put', 'E4', /before it had applied that command/],
 ])('%s names the early act of %s in %s', async (lab, mutant, id, said) => {
   expect((await resultOf(lab, mutant, id))?.failure?.text).toMatch(said);
