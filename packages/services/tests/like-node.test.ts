@@ -1,6 +1,8 @@
 // Habits of services that must mean in a simulation what they mean in Node.js.
+import { labTest, runTests } from '@netsplit/harness';
 import { TraceText, TraceWriter } from '@netsplit/simulator';
 import { expect, test } from 'vitest';
+import { servicesAsSubject } from '../src/index.ts';
 import { running, serviceOf } from './service-in.ts';
 
 async function resultOf(body: string): Promise<unknown> {
@@ -72,15 +74,24 @@ test('a printed error names the lines of the service, and no others', async () =
   expect(text.toString()).not.toContain('.bundle.js');
 });
 
-test('a fetch that fails names its line', async () => {
-  const service = await serviceOf(`await null;\nawait fetch('http://localhost:81/');`);
-  let error: unknown;
-  try {
-    running(service, { count: 1 }).simulation.runFor(100);
-  } catch (thrown) {
-    error = (thrown as Error).cause;
-  }
-  expect(service.placeOf(error)).toMatch(/service\.ts:2:7$/);
+test.each([
+  ['a failed fetch', `await fetch('http://localhost:81/');`, /:2:7$/, /fetch failed.*ECONNREFUSED/],
+  ['the head of a loop', `for (const one of JSON.parse('[')) console.log(one);`, /:2:24$/, /JSON/],
+])('the report of an error in %s has its place and its cause', async (_, code, place, cause) => {
+  const service = await serviceOf(`await null;\n${code}`);
+  const starts = labTest({
+    id: 'A1',
+    title: 'it starts',
+    run: (subject) => subject.cluster({ nodes: { n1: 'app' } }).runFor(100),
+  });
+  const [result] = await runTests({
+    tests: [starts],
+    subject: servicesAsSubject({ app: service }),
+  });
+  expect(result?.failure?.violation).toMatchObject({
+    place: expect.stringMatching(place),
+    sentence: expect.stringMatching(cause),
+  });
 });
 
 test('nothing catches process.exit', async () => {
