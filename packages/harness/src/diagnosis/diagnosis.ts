@@ -80,8 +80,9 @@ export function diagnose(
   { mutants, starter }: FailureTable,
 ): Diagnosis | undefined {
   const attempted = starter === undefined ? symptoms : withoutUntouched(symptoms, starter.fails);
+  const comparable = comparableSearch(attempted);
   const ranked = Object.entries(mutants)
-    .map(([mutant, { fails }]) => compare(mutant, fails, comparable(attempted, fails)))
+    .map(([mutant, { fails }]) => compare(mutant, fails, comparable(fails)))
     .sort((one, other) => other.likeness - one.likeness);
   const likeness = ranked[0]?.likeness ?? 0;
   const suspects = ranked.filter((suspect) => suspect.likeness >= likeness - TIE);
@@ -139,19 +140,35 @@ function withoutUntouched(
   return symptoms.filter(({ part }) => touched.has(part));
 }
 
-/** The results that can be compared with a mutant's; none if they are too few. */
-function comparable(
+/**
+ * Returns a function that selects the results to compare with a mutant's: none if too few can be compared. It leaves out the tests
+ * that pass on both, so a mutant that fails few tests costs little.
+ */
+function comparableSearch(
   symptoms: readonly Symptom[],
-  fails: MutantFailures['fails'],
-): readonly Symptom[] {
-  const begun = new Set<string>();
-  const begunThere = new Set<string>();
-  for (const { test, part, manner } of symptoms) {
-    if (manner === undefined) begun.add(part);
-    if (fails[test] === undefined) begunThere.add(part);
-  }
-  const compared = symptoms.filter(({ part }) => begun.has(part) || !begunThere.has(part));
-  return compared.length < FEWEST_TESTS ? [] : compared;
+): (fails: MutantFailures['fails']) => readonly Symptom[] {
+  const places = new Map(symptoms.map(({ test }, at) => [test, at]));
+  const begun = new Set(symptoms.flatMap(({ part, manner }) => (manner === undefined ? part : [])));
+  const parts = [...new Set(symptoms.map(({ part }) => part))].map((name) => ({
+    isBegun: begun.has(name),
+    all: symptoms.filter(({ part }) => part === name),
+    failing: symptoms.flatMap(({ part, manner }, at) =>
+      part === name && manner !== undefined ? at : [],
+    ),
+  }));
+  return (fails) => {
+    const compared = parts.filter(
+      ({ isBegun, all }) => isBegun || all.every(({ test }) => fails[test] !== undefined),
+    );
+    if (compared.reduce((count, { all }) => count + all.length, 0) < FEWEST_TESTS) return [];
+    const selected = new Uint8Array(symptoms.length);
+    for (const { failing } of compared) for (const at of failing) selected[at] = 1;
+    for (const test of Object.keys(fails)) {
+      const at = places.get(test);
+      if (at !== undefined && symptoms[at]?.manner === undefined) selected[at] = 1;
+    }
+    return symptoms.filter((_, at) => selected[at] === 1);
+  };
 }
 
 function compare(
