@@ -31,6 +31,31 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
     ['member.ts', 'past: request.context', 'past: []'],
   ],
   [
+    'a repair with only one version',
+    'F5',
+    /got "w-k\d+" in #\d+, but no message with "v-k\d+".*all versions that stand/,
+    ['member.ts', 'this.compareWithSomebody();', ''],
+    ['member.ts', 'key, standing, REPAIR', 'key, standing.slice(-1), REPAIR'],
+  ],
+  [
+    'a repair that is sent only to empty keepers',
+    'F5',
+    /No message with one of these values has reached.*Compare each answer/,
+    ['member.ts', 'this.compareWithSomebody();', ''],
+    ['member.ts', 'isSame(reconcile(versions), standing)', 'versions.length > 0'],
+  ],
+  [
+    'a keeper that ignores a repair',
+    'F5',
+    /A message with "v-k\d+" reached.*look at its receiver/,
+    ['member.ts', 'this.compareWithSomebody();', ''],
+    [
+      'member.ts',
+      'if (keeper === this.id) this.keep(key, versions);',
+      'if (purpose === REPAIR) return; $&',
+    ],
+  ],
+  [
     'a hint that arrives after its keeper has left',
     'G8',
     /n2 still holds the hint for n3.*by a timer/,
@@ -107,7 +132,7 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
   [
     'a former member that confirms a key and drops it',
     'E4',
-    /reached n3 .* has neither kept the value nor sent it on/,
+    /reached n3 .* So n3 did not keep the value, or deleted it later/,
     [
       'member.ts',
       'if (keeper === this.id) this.keep(key, versions);',

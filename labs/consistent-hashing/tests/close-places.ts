@@ -16,7 +16,12 @@ interface ClosePlaces {
   readonly owner: string;
 }
 
-let closePlaces: ClosePlaces | undefined;
+let found: ClosePlaces | undefined;
+
+export function closePlaces(): ClosePlaces {
+  found ??= search();
+  return found;
+}
 
 function pointOf(member: string, bits = BITS): number {
   return placeOf(pointName(member, 0), bits);
@@ -42,8 +47,7 @@ export function expectAllBitsCount(
   functions: Called,
   ask: (membership: Membership, keys: readonly string[]) => readonly unknown[],
 ): void {
-  closePlaces ??= search();
-  const { key, passed, owner } = closePlaces;
+  const { key, passed, owner } = closePlaces();
   const members = [{ name: passed }, { name: owner }];
   const answer = ask({ bits: BITS, points: 1, members }, [key]);
   functions.expect(

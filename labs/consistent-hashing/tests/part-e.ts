@@ -8,6 +8,8 @@ import { expectArrived } from './causes/missing-value.ts';
 import { expectHandedOver, expectLeft } from './causes/stuck-key.ts';
 import { expectOwnersValues } from './causes/wrong-read.ts';
 import { answeredAlone, storedAlone } from './own-answer.ts';
+import { writeJustAfterAPoint } from './part-e/close-key.ts';
+import { hearOldAnswersToPuts } from './part-e/late-put-answer.ts';
 import { loseTheFirstAnswers } from './part-e/lost-answer.ts';
 import { expectOutsiderRefuses } from './part-e/refusal.ts';
 import { writeAfterTheLastPoint } from './part-e/ring-end.ts';
@@ -109,6 +111,7 @@ const anyoneMayBeAsked = labTest<ConsistentHashing>({
     store.heal();
     await answered(store, early);
     await writeAfterTheLastPoint(subject);
+    await writeJustAfterAPoint(subject);
     await loseTheFirstAnswers(subject);
   },
 });
@@ -363,6 +366,7 @@ const onlyThisHandoversAnswerCounts = labTest<ConsistentHashing>({
     await handEachOtherTheSameKeys(subject);
     await confirmSlowly(subject);
     await hearOldConfirmations(subject);
+    await hearOldAnswersToPuts(subject, KEYS);
   },
 });
 

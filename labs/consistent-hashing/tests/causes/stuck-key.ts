@@ -148,8 +148,8 @@ function whyLost(store: Store, item: Item): Cause | undefined {
         advice: `Look whether ${node} kept the value in #${event}. ${from} may delete a key only when the receiver has confirmed it, and not when it sends it.`,
       }
     : {
-        sentence: `${got}. ${node} replied, and has neither kept the value nor sent it on`,
+        sentence: `${got}. ${node} replied, and has not sent it on. So ${node} did not keep the value, or deleted it later`,
         at,
-        advice: `Look whether ${node} kept the value in #${event}. A node keeps each key that it confirms, even if it has left or its own ring names another owner: views differ for a while. It hands the key on later. If ${node} did keep it, find the later event that deleted it.`,
+        advice: `Look whether ${node} kept the value in #${event}. A node keeps each key that it confirms, even if it has left or its own ring names another owner: views differ for a while. It hands the key on later. If ${node} did keep it, find the later event that deleted it: a confirmation deletes only its own key.`,
       };
 }
