@@ -58,6 +58,21 @@ async function expectQuestionAfterLightBlock(subject: Subject<Mining>): Promise<
   );
 }
 
+/** Blocks are not signed, so anybody can put any name into one. */
+async function expectQuestionAfterOwnName(subject: Subject<Mining>): Promise<void> {
+  const cluster = miners(subject, 2, ['m2']);
+  const missing = digestOf(ROOT);
+  const block = solve({ parent: missing, miner: 'm1', work: 1, payment: null });
+  await tell(cluster, { kind: 'block', block });
+  await cluster.runFor(2 * ANNOUNCE_MS);
+  cluster.expect(
+    cluster.sent().some(({ message }) => message.kind === 'get-block' && message.hash === missing),
+    'm2 sent a block whose parent is missing, and m1 has not asked for it. That block names m1 as its miner, but m2 made it',
+    cluster.delivered(({ node }) => node === 'm1').at(-1),
+    'Anybody can put your name into a block. Treat it like any other: check it, keep it, and ask its sender for the gap in its chain.',
+  );
+}
+
 export const relay = labTest<Mining>({
   id: 'E9',
   title: 'blocks spread although their miner has fallen silent',
@@ -108,5 +123,6 @@ export const relay = labTest<Mining>({
     }
     await expectSecondQuestion(subject);
     await expectQuestionAfterLightBlock(subject);
+    await expectQuestionAfterOwnName(subject);
   },
 });
