@@ -1,6 +1,7 @@
 // Finds hand-ins that fit a student of the roster, but may be those of a student who is not on it.
 
 import type { HandIn } from '../class/records.ts';
+import { contradictions, NAMESAKES } from './contradictions.ts';
 import { formerNamesakes } from './former-lines.ts';
 import { linesOfStudentSearch, reusedIdDoubts } from './id-change.ts';
 import type { Student } from './roster.ts';
@@ -8,8 +9,6 @@ import { alone, keyOf, StudentIndex, withoutZeros } from './student-index.ts';
 
 const PLATFORMS = { canvasId: 'Canvas', moodleParticipant: 'Moodle' } as const;
 type Column = keyof typeof PLATFORMS;
-
-const NAMESAKES = 'several students of this name have handed in';
 
 /** Returns a function that says why a hand-in may not be that of the students whom it fits. */
 export function matchDoubts(
@@ -25,6 +24,7 @@ export function matchDoubts(
   const hasFormerNamesake = formerNamesakeOf(roster, seen);
   const names = new Set(handIns.map(({ student }) => student));
   const doubtAboutId = reusedIdDoubts(roster, seen);
+  const contradictionOf = contradictions(handIns, roster, seen);
   return (handIn, members) => {
     const [student] = members;
     const isById = members.some(({ id }) => keyOf(id) === keyOf(handIn.student));
@@ -33,6 +33,8 @@ export function matchDoubts(
     // No roster has the numbers of Brightspace.
     if (hasBrightspaceNamesake(handIn)) return NAMESAKES;
     if (hasFormerNamesake(handIn)) return 'another student of this name has left the roster';
+    const contradiction = contradictionOf(handIn, members);
+    if (contradiction !== undefined) return contradiction;
     // Any member of a group may have handed in, and a group has a number of its own.
     if (student === undefined || student.group !== undefined) return undefined;
     const number = withoutZeros(handIn.student);

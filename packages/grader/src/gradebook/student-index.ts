@@ -49,7 +49,7 @@ export class StudentIndex {
   ownersOf({ student, who = studentInFileName(student) }: HandIn): readonly Members[] {
     const { canvasId, moodleParticipant, sid, email, github, name } = who;
     for (const identifier of [sid, email, github]) {
-      const owners = identifier === undefined ? [] : this.#byIdentifier(identifier);
+      const owners = identifier === undefined ? [] : this.byIdentifier(identifier);
       if (owners.length > 0) return owners;
     }
     // Moodle's number of a group may equal that of a participant.
@@ -73,7 +73,7 @@ export class StudentIndex {
     const parts = name.split('-');
     for (let at = 1; at < parts.length; at++) {
       const [group, person] = [parts.slice(0, at).join('-'), parts.slice(at).join('-')];
-      const owners = this.#byName(person).filter((members) => mayBeGroupOf(group, members));
+      const owners = this.byName(person).filter((members) => mayBeGroupOf(group, members));
       if (owners.length > 0) return owners;
     }
     return [];
@@ -81,14 +81,15 @@ export class StudentIndex {
 
   /** Finds students by an identifier, else by the name of a group or a person. */
   find(identifier: string, name: string | undefined): readonly Members[] {
-    const owners = this.#byIdentifier(identifier);
+    const owners = this.byIdentifier(identifier);
     if (owners.length > 0) return owners;
     const called = name ?? identifier;
     const group = this.#groups.get(called);
-    return group.length > 0 ? group : this.#byName(called);
+    return group.length > 0 ? group : this.byName(called);
   }
 
-  #byName(name: string): readonly Members[] {
+  /** Finds students by their personal name, also as platforms spell it. */
+  byName(name: string): readonly Members[] {
     const exactly = this.#names.get(name);
     return exactly.length > 0 ? exactly : this.#likeNames.get(spellingsOf(name)[0]);
   }
@@ -105,7 +106,8 @@ export class StudentIndex {
     ];
   }
 
-  #byIdentifier(identifier: string): readonly Members[] {
+  /** Finds students by a number, an email or a login. */
+  byIdentifier(identifier: string): readonly Members[] {
     const exactly = this.#identifiers.get(identifier);
     return exactly.length > 0 ? exactly : this.#numbers.get(withoutZeros(identifier));
   }

@@ -244,3 +244,57 @@ it('namesakes in a class without a roster get no warning about an earlier one', 
   );
   expect(earlierNameWarnings(book({ handIns }))).toEqual([]);
 });
+
+describe('a submission of Gradescope', () => {
+  const roster = [
+    { id: '9001', name: 'Ada Lovelace', email: 'ada@u.example' },
+    { id: '9002', name: 'Jim Gray', email: 'jim@u.example' },
+    { id: '9003', name: 'Wei Li', email: 'wli@u.example' },
+  ];
+  const of = (name: string, sid: string | undefined, email: string) =>
+    handIn(email, { who: { name, email, ...(sid && { sid }) } });
+  const ada = of('Ada Lovelace', '9001', 'ada@u.example');
+  const whyWaits = (...handIns: ReturnType<typeof of>[]) =>
+    attribute(handIns, roster).unclaimed.map(({ why }) => why);
+
+  it('waits if its number and its email are those of two students', () => {
+    expect(whyWaits(ada, of('Jim Gray', '9001', 'jim@u.example'))).toEqual([
+      'its student number is that of 9001, and its email that of 9002',
+    ]);
+  });
+
+  it('waits if only its email fits, and its name is that of another student', () => {
+    expect(whyWaits(of('Jim Gray', undefined, 'ada@u.example'))).toEqual([
+      'its email is that of 9001, and its name that of 9002',
+    ]);
+  });
+
+  it('waits if only its name fits, and the roster has the numbers of the others', () => {
+    expect(whyWaits(ada, of('Wei Li', '9004', 'wli2@u.example'))).toEqual([
+      'only its name fits 9003, and its student number 9004 is not on the roster',
+    ]);
+  });
+
+  it('waits if only its name fits, and another account of that name has handed in', () => {
+    const own = of('Wei Li', undefined, 'wli@u.example');
+    expect(whyWaits(own, of('Wei Li', undefined, 'wli2@u.example'))).toEqual([
+      'several students of this name have handed in',
+    ]);
+  });
+
+  it.each([
+    ['a private email', of('Wei Li', undefined, 'wei@home.example')],
+    ['a number that nobody has', of('Wei Li', '9030', 'wli@u.example')],
+    ['a nickname', of('Lee', undefined, 'wli@u.example')],
+    ['another’s name beside its own number and email', of('Jim Gray', '9003', 'wli@u.example')],
+  ])('is matched despite %s', (_, one) => {
+    expect(attribute([ada, one], roster).parties[2]?.handIns).toEqual([one]);
+  });
+
+  it('stays with a student whose number and email the roster has corrected', () => {
+    const seen = [{ id: '9030', name: 'Wei Li', email: 'w@u.example', login: 'wli' }];
+    const now = roster.with(2, { ...seen[0], ...roster[2] } as (typeof roster)[number]);
+    const one = of('Wei Li', '9030', 'w@u.example');
+    expect(attribute([ada, one], now, seen).parties[2]?.handIns).toEqual([one]);
+  });
+});
