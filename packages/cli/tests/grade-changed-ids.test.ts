@@ -176,3 +176,16 @@ test('an earlier round keeps its groups when the rows get new numbers', async ()
   await grade('report');
   expect(points()).toEqual(before);
 });
+
+test('a namesake who gets the login of a student who has left gets neither override nor forget', async () => {
+  const head = 'Student,ID,SIS User ID,SIS Login ID,github';
+  const { roster, grade, points } = await classWith('namesake-login', head);
+  roster('"Li, Wei",41103,20269003,wli,alice', '"Li, Wei",41104,20269004,wli2,bob');
+  await grade('override', 'wli', '0', '--why', 'copied');
+  roster('"Li, Wei",41104,20269004,wli,bob');
+  expect(await grade('report')).toMatch(/Decision 1 has no effect.*another student of that name/);
+  expect(points()).toEqual({ 'Li, Wei': 6 });
+  expect(await grade('forget', '20269003', '--yes')).toMatch(/1 hand-in,.* 1 decision/);
+  await grade('report');
+  expect(points()).toEqual({ 'Li, Wei': 6 });
+});

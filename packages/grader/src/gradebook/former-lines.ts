@@ -2,7 +2,14 @@
 
 import { studentsOfLineSearch } from './id-change.ts';
 import type { Student } from './roster.ts';
-import { groupedBy, hasOtherEmail, isGiven, nameOf, PersonIndex } from './same-person.ts';
+import {
+  groupedBy,
+  hasOtherEmail,
+  hasOtherNumbers,
+  isGiven,
+  nameOf,
+  PersonIndex,
+} from './same-person.ts';
 import { keyOf } from './student-index.ts';
 
 /**
@@ -21,8 +28,9 @@ export function formerStudents(
   for (const line of seen.toReversed()) {
     if (studentsOf(line).length > 0) continue;
     const isTaken = ids.has(keyOf(line.id));
-    // Two students may have swapped their ids. Only an email that is no id shows that a namesake is somebody else.
-    const mayBe = (one: Student): boolean => !hasOwnEmail(line) || !hasOtherEmail(line, one);
+    // Two students may have swapped their ids. Only a number, or an email that is no id, shows that a namesake is somebody else.
+    const mayBe = (one: Student): boolean =>
+      !hasOtherNumbers(line, one) && (!hasOwnEmail(line) || !hasOtherEmail(line, one));
     if (isTaken && byName.get(nameOf(line))?.some(mayBe) === true) continue;
     const student = isTaken ? { ...line, id: hasOwnEmail(line) ? line.email : line.name } : line;
     if (known.linesOf(student).length > 0) continue;

@@ -45,9 +45,10 @@ export function idChangeSearch(
     if (successor !== undefined && rival === undefined) return { holder, namesakes, successor };
     const earlier = namesakesWithOtherId(holder);
     if (nameOf(line) === nameOf(holder)) {
-      // A namesake with an email of their own has moved to this row.
+      // A namesake with an email or a number of their own has moved to this row.
       const hasMoved = earlier.some((one) => keepsIdentifier(one, holder));
-      return hasMoved && !isKept && hasOtherEmail(line, holder) ? { holder, namesakes } : undefined;
+      const differs = hasOtherEmail(line, holder) || hasOtherNumbers(line, holder);
+      return hasMoved && !isKept && differs ? { holder, namesakes } : undefined;
     }
     // The line's name is on another row now, or the holder's name was on another row before.
     const hasMovedName = isKept

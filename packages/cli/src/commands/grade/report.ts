@@ -280,9 +280,10 @@ export function saySummary(book: Gradebook, folder: string, { terminal, desk }: 
     );
   }
   for (const { decision, line, holder } of book.stranded ?? []) {
+    const now = holder.name === line.name ? 'another student of that name' : holder.name;
     terminal.say(
       yellow(
-        `Decision ${decision} has no effect: it was about ${line.name} as ${line.id}, and that is now ${holder.name}. Withdraw it, and make it again for the right student.`,
+        `Decision ${decision} has no effect: it was about ${line.name} as ${line.id}, and that is now ${now}. Withdraw it, and make it again for the right student.`,
       ),
     );
   }
