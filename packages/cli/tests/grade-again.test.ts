@@ -174,3 +174,23 @@ test('a line of whose.csv that names an unknown round is reported', async () => 
   );
   expect(said).not.toContain('waits');
 });
+
+test('a name in whose.csv still holds after the roster has corrected it', async () => {
+  const { write, read, report } = resultsWith('corrected', {
+    'roster.csv': 'student,name\nbob,Bob\ns9003,Wei Li\n',
+    'whose.csv': 'name,student,round\nalice,Wei Li,autumn\n',
+  });
+  await report();
+  write('roster.csv', 'student,name\nbob,Bob\ns9003,Wei Lee\n');
+  await report();
+  expect(read('reports/canvas.csv')).toMatch(/Wei Lee,.*,[1-9]/);
+});
+
+test('an extension in the rubric’s time zone stops no decision', async () => {
+  const { grade } = resultsWith('zone', {
+    'rubric.json': '{ "netsplitRubric": 1, "timeZone": "Europe/Berlin" }',
+    'roster.csv': 'student,name,extension\nalice,Alice,2026-10-28 23:59\nbob,Bob,\n',
+  });
+  expect(await grade('autumn', 'override', 'bob', '1', '--why', 'oral exam')).toContain('bob');
+  expect(await grade('autumn', 'forget', 'bob')).toContain('1 decision');
+});

@@ -5,7 +5,7 @@ import { writeWhole } from '@netsplit/course/durable';
 import type { HandIn } from '../class/records.ts';
 import { csvLine } from '../report/csv.ts';
 import type { Gradebook } from './gradebook.ts';
-import { NOBODY } from './attribution.ts';
+import { byEarlierLines, NOBODY } from './attribution.ts';
 import { BOTH_HAD_ID } from './id-change.ts';
 import { lastingNameOf } from './lasting-name.ts';
 import { keyOf, StudentIndex } from './student-index.ts';
@@ -28,6 +28,8 @@ export interface Whose {
 interface WhoseOptions extends TableOptions {
   /** The ids of earlier answers. Such a student may have left the roster: the hand-in then waits again. */
   readonly answered?: ReadonlySet<string | undefined>;
+  /** The lines of earlier rosters. The name or the email in an answer may have been corrected since. */
+  readonly seen?: readonly Student[];
 }
 
 const HEADS = ['name', 'file', 'student', 'perhaps', 'round'];
@@ -61,7 +63,9 @@ export function readWhose(
     const message = 'needs its original columns "name" and "student"';
     throw new CourseFileError(file, [{ path: '', message }]);
   }
-  const index = new StudentIndex(roster.map((student) => [student]));
+  const singles = roster.map((student) => [student]);
+  const index = new StudentIndex(singles);
+  const byEarlierName = byEarlierLines(singles, options.seen ?? []);
   const complaints: Complaint[] = [];
   const firstOf = new Map<string, { readonly line: number; readonly student: string }>();
   const all = table.rows.map(({ cells, line }): Whose => {
@@ -71,7 +75,8 @@ export function readWhose(
     const student = cell(studentAt);
     const isSettled =
       student === '' || keyOf(student) === NOBODY || options.answered?.has(student) === true;
-    const meant = isSettled ? [] : index.find(student, student);
+    const today = isSettled ? [] : index.find(student, student);
+    const meant = isSettled || today.length > 0 ? today : byEarlierName(student);
     if (!isSettled && meant.length !== 1) {
       const near = nearest(
         student,

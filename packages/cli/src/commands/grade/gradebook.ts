@@ -73,14 +73,16 @@ export async function readRules(
 
 const noted = new Set<string>();
 
-/** Reads the roster alone. */
+/** Reads the roster alone, to find students and groups. Its extensions are not for scores: they lack the rubric's time zone. */
 export async function rosterFor(
   options: RulesOptions,
   { desk }: Context,
+  onNote?: (note: string) => void,
 ): Promise<readonly Student[] | undefined> {
   const { readRoster } = await import('@netsplit/grader');
   const file = ruleFiles(options, desk.cwd).roster;
-  return file === undefined ? undefined : inGroups(readRoster(file), options);
+  if (file === undefined) return undefined;
+  return inGroups(readRoster(file, { timeZone: 'UTC', onNote }), options);
 }
 
 /** A roster that the instructor names counts as it is. */

@@ -16,11 +16,14 @@ export async function namedStudents(
   { desk }: Context,
 ): Promise<readonly Whose[]> {
   if (out === undefined || roster === undefined) return [];
-  const { readWhose } = await import('@netsplit/grader');
+  const { readWhose, seenStudents } = await import('@netsplit/grader');
   const answered = new Set<string | undefined>(forgottenNames);
-  for (const round of await store.rounds())
+  const seen: Student[] = [];
+  for (const round of await store.rounds()) {
     for (const { belongsTo } of await store.handIns(round)) answered.add(belongsTo);
-  return readWhose(join(resolve(desk.cwd, out), WHOSE), roster, { answered });
+    seen.push(...(await seenStudents(store, round)));
+  }
+  return readWhose(join(resolve(desk.cwd, out), WHOSE), roster, { answered, seen });
 }
 
 /** Stores each line in its round, or else in this one. Every later command uses the answers. */

@@ -16,7 +16,7 @@ import { formatDuration } from '../../terminal/duration.ts';
 import { ExitCode } from '../../exit-code.ts';
 import { InputError, UsageError } from '../../errors.ts';
 import { writeResult } from '../../workspace/write-result.ts';
-import { readRules } from './gradebook.ts';
+import { rosterFor } from './gradebook.ts';
 import { type PublicCode, publicCodeOf } from './public-code.ts';
 
 interface SimilarityOptions {
@@ -80,7 +80,9 @@ async function similar(
   const began = performance.now();
   const code = await publicCodeOf(lab);
   // `--out` names a page here, and no folder with rules.
-  const { roster } = await readRules({ ...options, out: undefined }, context);
+  const roster = await rosterFor({ ...options, out: undefined }, context, (note) =>
+    terminal.aside(note),
+  );
   const collected = new Collected(lab, code, (words) => terminal.status(words));
   const inCwd = (path: string): string => resolve(desk.cwd, path);
   if (options.keep !== undefined && options.past?.map(inCwd).includes(inCwd(options.keep))) {
