@@ -8,6 +8,7 @@ import type { Job } from './attempts.ts';
 import { otherTestsCheck } from './other-tests.ts';
 import { GradingQueue, type RoundProgress } from './queue.ts';
 import { withOtherLateMark } from './late-mark.ts';
+import { changedByExport } from './later-export.ts';
 import { repeatedCode } from './repeated-code.ts';
 import type { ClassStore, FoundHandIn, KeptHandIn, KeptRound } from './store.ts';
 import { beginIntake, endIntake } from './unfinished-intake.ts';
@@ -139,6 +140,8 @@ async function takeInClass(
       if (handIn.submission !== '') await queue.askFirst(round, handIn.submission);
       onEvent({ kind: 'taken-in', handIn, of: found.submissions.length });
     }
+    for (const [handIn, mark] of changedByExport(found.submissions, before))
+      await store.markTakenBack(round, handIn, mark);
     await endIntake(store, round, paths);
     if (differing.length > 0) onEvent({ kind: 'other-tests', handIns: differing });
   } finally {

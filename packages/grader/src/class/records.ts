@@ -85,6 +85,10 @@ export const handInSchema = z.object({
   isLate: z.boolean().optional(),
   /** A later download of Canvas had the same file with another mark. */
   hasLateMarkChanged: z.boolean().optional(),
+  /** Moodle's worksheet says that it was not submitted. */
+  isDraft: z.literal(true).optional(),
+  /** A later export of Gradescope had an older submission of the student, or this one without the student. */
+  takenBack: z.enum(['for-older', 'not-theirs']).optional(),
   /** Counts the student's hand-ins, from 1. */
   attempt: z.int(),
   /** SHA-256 of its files, as in its verdicts; empty if it was refused. */

@@ -163,17 +163,36 @@ export class ClassStore {
   }
 
   /** Changes a platform's mark for a late hand-in, and records that it was changed. */
-  async markLate({ round }: KeptRound, { id }: KeptHandIn, isLate: boolean): Promise<void> {
+  async markLate(round: KeptRound, handIn: KeptHandIn, isLate: boolean): Promise<void> {
+    const change = { isLate, hasLateMarkChanged: true };
+    await this.#mark(round, handIn, change, 'late-mark-changed', { isLate });
+  }
+
+  /** Records that a later export has taken a hand-in back; undefined if it has restored it. */
+  async markTakenBack(
+    round: KeptRound,
+    handIn: KeptHandIn,
+    takenBack: HandIn['takenBack'],
+  ): Promise<void> {
+    const details = { takenBack: takenBack ?? null };
+    await this.#mark(round, handIn, { takenBack }, 'export-changed', details);
+  }
+
+  async #mark(
+    { round }: KeptRound,
+    { id }: KeptHandIn,
+    change: Partial<HandIn>,
+    what: AuditEntry['what'],
+    details: AuditEntry['details'],
+  ): Promise<void> {
     await this.database.transaction(async (sql) => {
       const rows = await sql.query(
         'select id, record from netsplit.hand_in where id = $1 for update',
         [id],
       );
       for (const { id: _id, ...handIn } of rows.map(handInOf)) {
-        const record: HandIn = { ...handIn, isLate, hasLateMarkChanged: true };
-        await replaceRecord(sql, id, record);
-        const details = { handIn: id, isLate };
-        await this.log({ round: round.name, what: 'late-mark-changed', details }, sql);
+        await replaceRecord(sql, id, { ...handIn, ...change });
+        await this.log({ round: round.name, what, details: { handIn: id, ...details } }, sql);
       }
     });
   }

@@ -25,6 +25,8 @@ export interface HandInFact {
   readonly handedInAt?: string;
   /** The end of an extension that Moodle's worksheet names, ISO 8601. */
   readonly extendedUntil?: string;
+  /** Moodle's worksheet says that the student has not submitted it. */
+  readonly isDraft?: true;
   /** The students, if the name does not identify them. */
   readonly students?: readonly string[];
   /** Line in the table, for messages. */
@@ -78,8 +80,13 @@ export function withFacts(
 /** Gives a hand-in the time of a fact, unless it has its own. */
 export function withTimeOf(fact: HandInFact | undefined, handIn: HandIn): HandIn {
   if (fact?.handedInAt === undefined || handIn.handedInAt !== undefined) return handIn;
-  const { handedInAt, extendedUntil } = fact;
-  return { ...handIn, handedInAt, ...(extendedUntil === undefined ? {} : { extendedUntil }) };
+  const { handedInAt, extendedUntil, isDraft } = fact;
+  return {
+    ...handIn,
+    handedInAt,
+    ...(extendedUntil === undefined ? {} : { extendedUntil }),
+    ...(isDraft && { isDraft }),
+  };
 }
 
 function fromGradescope(file: string, text: string): readonly HandInFact[] {
@@ -126,6 +133,8 @@ const TIMES = [
 ];
 const ATTEMPTS = ['attempt', 'try'];
 const STATUSES = ['status', 'statut', 'estado', 'stato'];
+/** Moodle's `submissionstatus_draft` in English, German, French, Spanish and Dutch. */
+const DRAFT = /^(draft|entwurf|brouillon|borrador|kladwerk) \(/i;
 
 function fromTable(
   file: string,
@@ -195,10 +204,12 @@ function fromTable(
     }
     lineOf.set(key, line);
     const handedInAt = isoOf(time, timeZone);
-    const extendedUntil = extensionIn(cells[find(STATUSES)], timeZone);
+    const status = cells[find(STATUSES)] ?? '';
+    const extendedUntil = extensionIn(status, timeZone);
     facts.push({
       name,
       line,
+      ...(DRAFT.test(status) && { isDraft: true }),
       ...(extendedUntil === undefined ? {} : { extendedUntil }),
       ...(handedInAt === undefined ? {} : { handedInAt }),
       ...(attempt === undefined ? {} : { attempt }),
@@ -210,7 +221,7 @@ function fromTable(
 }
 
 /** Moodle ends a status with `Extension granted until: ` and the date, in the course's language. */
-function extensionIn(status = '', timeZone: string | undefined): string | undefined {
+function extensionIn(status: string, timeZone: string | undefined): string | undefined {
   const at = status.lastIndexOf(': ');
   return at < 0 ? undefined : isoOf(status.slice(at + 2), timeZone);
 }

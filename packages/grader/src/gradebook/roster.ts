@@ -100,6 +100,9 @@ export function parseRoster(
     if (heads.has('last access') && cells?.login !== undefined) cells.id ??= cells.login;
     // Gradescope requires an email address, but no SID.
     if (heads.has('sid') && cells?.email !== undefined) cells.id ??= cells.email;
+    // GitHub Classroom exports the name in a student's profile, which the student chooses.
+    if (heads.has('github id') && cells?.id !== undefined && FULL_NAME.test(cells.id))
+      cells.name = cells.id;
     const why = cells === undefined ? undefined : whyNoStudent(cells);
     if (why !== undefined && why !== '') note(`line ${row.line} is left out: ${why}`);
     return cells === undefined || why !== undefined ? [] : [{ cells, line: row.line }];
@@ -139,6 +142,9 @@ export function parseRoster(
   if (complaints.length > 0) throw new CourseFileError(file, complaints);
   return students;
 }
+
+/** Several words, and neither a number nor an email. */
+const FULL_NAME = /^[^\d@]+[\s,][^\d@]+$/;
 
 /** Unused columns up to this number are reported. A gradebook has more: one for each assignment. */
 const MOST_UNUSED_REPORTED = 4;

@@ -9,6 +9,7 @@ import type { StudentGrade } from '../gradebook/student-grade.ts';
 import { keyOf } from '../gradebook/student-index.ts';
 import { passedOverWarning } from '../intake/passed-over.ts';
 import { csvLine } from './csv.ts';
+import { doubtfulHandIns } from './doubtful-hand-ins.ts';
 import { whyNoScore } from './imported-score.ts';
 import { lackingFeedback } from './moodle-feedback.ts';
 import { moodleRows } from './moodle.ts';
@@ -41,6 +42,7 @@ export function followUps(book: Book): readonly FollowUp[] {
       passedOver(grade),
       lackOfTime(grade),
       ...timeDoubts(grade, book.rubric),
+      ...doubtfulHandIns(grade, book.rubric),
       waitingFileOf(grade),
       reassigned.get(student),
       disagreement(grade),

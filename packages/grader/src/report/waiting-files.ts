@@ -2,7 +2,7 @@ import { basename } from 'node:path';
 import type { Unclaimed } from '../gradebook/attribution.ts';
 import type { StudentGrade } from '../gradebook/student-grade.ts';
 
-/** Returns a function that finds a waiting file with the id, login or whole name of a student who has a score already. */
+/** Returns a function that finds a waiting file with the id, a login or the whole name of a student who has a score already. */
 export function waitingFiles(
   unclaimed: readonly Unclaimed[],
 ): (grade: StudentGrade) => string | undefined {
@@ -12,9 +12,9 @@ export function waitingFiles(
       file: basename(handIn.path),
       words: new Set(wordsOf(handIn.student)),
     }));
-  return ({ student: { id, login, name }, isOpen }) => {
+  return ({ student: { id, login, github, name }, isOpen }) => {
     if (isOpen) return undefined;
-    const names = [id, login ?? '', name].filter(isTelling).map(wordsOf);
+    const names = [id, login ?? '', github ?? '', name].filter(isTelling).map(wordsOf);
     const found = waiting.find(({ words }) =>
       names.some((own) => own.every((word) => words.has(word))),
     );

@@ -80,6 +80,15 @@ describe('the roster that a platform exports', () => {
     const { students } = read('identifier,github_username,github_id,name', 'emmy,noether-e,99,');
     expect(students).toEqual([{ id: 'emmy', name: 'emmy', github: 'noether-e' }]);
   });
+
+  it('of GitHub Classroom prefers the instructor’s name for a student to that of the profile', () => {
+    const { students } = read(
+      'identifier,github_username,github_id,name',
+      '"Lovelace, Ada",ada-l,1,Alan Turing',
+      's17,alan,2,Alan T.',
+    );
+    expect(students.map(({ name }) => name)).toEqual(['Lovelace, Ada', 'Alan T.']);
+  });
 });
 
 describe('a roster made by hand', () => {

@@ -63,6 +63,31 @@ describe('follow-up.csv names a student', () => {
     expect(waiting('lee-fixed 901')).toBe('');
   });
 
+  test('with a score whose name on GitHub is in a waiting file', () => {
+    const roster = [{ ...ANN, github: 'annie' }];
+    const handIns = [own, handIn('annie-1')];
+    expect(whyOf(graded({ handIns, roster }))).toContain('annie-1.zip waits in whose.csv');
+  });
+
+  test('who gets a later file by an old line of whose.csv', () => {
+    const first = handIn('raft', { submission: 'wrong', belongsTo: '901' });
+    const why = (who?: { email: string }) => {
+      const later = handIn('raft', { submission: 'right', attempt: 2 });
+      return whyOf(graded({ handIns: [first, later].map((one) => ({ ...one, who })) }));
+    };
+    expect(why()).toContain('whose.csv gives them all 2 hand-ins named raft');
+    expect(why({ email: 'ann@home.example' })).toBe('');
+  });
+
+  test.each(['Draft (not submitted) - Graded', 'Entwurf (nicht abgegeben)'])(
+    'whose hand-in has the status %s in Moodle’s worksheet',
+    (status) => {
+      const table = `Email address,Status,Last modified (submission)\nal@uni.example,${status},${IN_TIME}`;
+      const facts = parseHandInFacts('times.csv', table);
+      expect(whyOf(graded({ handIns: [own], facts }))).toContain('is a draft');
+    },
+  );
+
   test('whose better hand-in has another name and no time', () => {
     const first = handIn('alee7', { submission: 'wrong' });
     const handIns = [first, { ...first, attempt: 2 }, handIn('al', { submission: 'right' })];

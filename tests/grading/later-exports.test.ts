@@ -1,0 +1,46 @@
+// A later export of Gradescope may take back a hand-in of an earlier one.
+
+import { appendFileSync, cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { LAB, makeEmptyDesk } from './a-class.ts';
+import { runHere } from './command.ts';
+
+const LAB_DIR = resolve(import.meta.dirname, '../../labs', LAB);
+const ROUND = `--lab ${LAB} --tests A1 --seeds 11, --runs 1 --no-trial --stories 0 --unsafe-no-jail --jobs 1 --out out`;
+const desk = makeEmptyDesk();
+afterAll(() => rmSync(desk, { recursive: true, force: true }));
+
+type Submission = readonly [day: number, code: 'solution' | 'starter', ...students: string[]];
+
+/** Grades an export, and returns the lines of follow-up.csv about Gradescope. */
+async function grade(folder: string, ...submissions: Submission[]): Promise<string[]> {
+  for (const [day, code, ...students] of submissions) {
+    cpSync(join(LAB_DIR, code), join(desk, folder, `submission_${day}`), { recursive: true });
+    const submitters = students.map((name) => `  - :email: ${name}@u.example\n`).join('');
+    appendFileSync(
+      join(desk, folder, 'submission_metadata.yml'),
+      `submission_${day}:\n  :submitters:\n${submitters}  :created_at: 2026-10-${day} 20:00:00.000000000 Z\n`,
+    );
+  }
+  const { code, output } = await runHere(`grade ${folder} ${ROUND}`.split(' '), desk);
+  expect(code, output).toBe(0);
+  const lines = readFileSync(join(desk, 'out/reports/follow-up.csv'), 'utf8').split('\r\n');
+  return lines.filter((line) => line.includes('Gradescope'));
+}
+
+test('follow-up.csv names a student whose hand-in the last export has taken back', async () => {
+  mkdirSync(join(desk, 'out'));
+  const roster = ['ada', 'alan', 'jim'].map((name) => `${name},${name}@u.example\n`).join('');
+  writeFileSync(join(desk, 'out/roster.csv'), `student,email\n${roster}`);
+  const first: Submission[] = [
+    [20, 'solution', 'ada', 'alan'],
+    [23, 'starter', 'jim'],
+  ];
+  expect(await grade('first', ...first)).toEqual([]);
+  expect(await grade('second', [20, 'solution', 'ada'], [19, 'solution', 'jim'])).toEqual([
+    expect.stringMatching(/^alan,.*hand-in 1 counts, but .* lists it without them/),
+    expect.stringMatching(/^jim,.*hand-in 2 counts, but .* has an older one.*would earn [1-9]/),
+  ]);
+  expect(await grade('third', ...first)).toEqual([]);
+});
