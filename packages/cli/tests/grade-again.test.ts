@@ -194,3 +194,11 @@ test('an extension in the rubric’s time zone stops no decision', async () => {
   expect(await grade('autumn', 'override', 'bob', '1', '--why', 'oral exam')).toContain('bob');
   expect(await grade('autumn', 'forget', 'bob')).toContain('1 decision');
 });
+
+test('a report names the new group as the cause of a fallen score', async () => {
+  const roster = (team: string) => `student,team\nalice,red\nbob,blue\ncem,${team}\n`;
+  const { write, report } = resultsWith('moved', { 'roster.csv': roster('blue') });
+  await report();
+  write('roster.csv', roster('red'));
+  expect(await report()).toMatch(/cem: .*not one of their present group, "red"/);
+});

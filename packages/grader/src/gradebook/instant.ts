@@ -3,6 +3,9 @@ import { isoOf, readTime } from '../intake/written-time.ts';
 /** The expected form of a time. Without its zone, a time would depend on the machine. */
 export const INSTANT_EXPECTED = 'expected a time with its zone, as "2026-10-05T23:59+02:00"';
 
+/** Spreadsheets count days from 1900, so these are the years 2009 to 2064. As hours, they would be more than four years. */
+export const DATE_AS_NUMBER: RegExp = /^[45]\d{4}([.,]\d+)?$/;
+
 /** Milliseconds since 1970; undefined if the text is no time. */
 export function instantMs(text: string): number | undefined {
   const at = isoOf(text);
@@ -19,6 +22,8 @@ export function instantProblem(text: string, timeZone: string | undefined): stri
     case 'day-or-month':
       return 'day and month cannot be told apart: write the year first, as "2026-10-05T23:59+02:00"';
     case 'no-time':
+      if (DATE_AS_NUMBER.test(text))
+        return 'a spreadsheet may have turned a date into this number: format the column as dates, or write "2026-10-05T23:59"';
       return isDate(text)
         ? `the date has no time of day: write "${text.trim()} 23:59"`
         : INSTANT_EXPECTED;

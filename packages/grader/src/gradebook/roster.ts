@@ -2,7 +2,7 @@ import { type Complaint, CourseFileError, readText } from '@netsplit/course';
 import { isDefaultGroup } from '../intake/platforms/moodle.ts';
 import { isoOf } from '../intake/written-time.ts';
 import { identifierOf } from './identifier.ts';
-import { HOUR_MS, instantProblem } from './instant.ts';
+import { DATE_AS_NUMBER, HOUR_MS, instantProblem } from './instant.ts';
 import { type Column, COLUMNS, columnsNamed, columnsOf, participantOf } from './roster-columns.ts';
 import { headOf, plainNumber, readTable, type Row } from './table.ts';
 
@@ -283,9 +283,6 @@ function studentOf(
     Object.entries(student).filter(([, value]) => value !== undefined),
   ) as unknown as Student;
 }
-
-/** Spreadsheets count days from 1900, so these are the years 2009 to 2064. As hours, they would be more than four years. */
-const DATE_AS_NUMBER = /^[45]\d{4}([.,]\d+)?$/;
 
 function extensionOf(text: string, timeZone: string | undefined): Extension | undefined {
   const [, amount, unit = 'h'] =

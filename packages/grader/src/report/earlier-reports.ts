@@ -158,7 +158,7 @@ function fallenSince(all: readonly EarlierGrade[], book: Gradebook): readonly Fo
     if (before?.lab !== book.round.lab || before.waiting > 0 || grade.waiting > 0) return [];
     if (grade.points >= before.points) return [];
     const change = `${pointsText(before.points)} → ${pointsText(grade.points)}`;
-    const cause = causeOf(before, grade, book.rulings.voided.size);
+    const cause = causeOf(before, grade, book);
     return { student: grade.student, why: cause === undefined ? change : `${change} (${cause})` };
   });
 }
@@ -168,7 +168,7 @@ export function reportedRound(folder: string): string | undefined {
   return readGrades(join(folder, GRADES), earlierGrade.pick({ round: true }), 1)[0]?.round;
 }
 
-function causeOf(before: EarlierGrade, grade: StudentGrade, voidTests: number): string | undefined {
+function causeOf(before: EarlierGrade, grade: StudentGrade, book: Gradebook): string | undefined {
   const { student, attempt, attempts, worth } = grade;
   /** How many more lines of a kind the score has now. */
   const gained = (kind: string): number =>
@@ -188,6 +188,8 @@ function causeOf(before: EarlierGrade, grade: StudentGrade, voidTests: number): 
       ? `the late days were ${before.lateDays}, and are ${same.lateness.days} by the present rubric and roster`
       : `the hand-in had the time ${before.handedInAt ?? 'unknown'}, and has ${time ?? 'none'}`;
   }
+  if (same === undefined && student.group !== undefined && before.round === book.round.name)
+    return `the hand-in that counted is not one of their present group, "${student.group}"`;
   if (same?.lateness.isClosed === true) return 'the hand-in now counts as after the last day';
   if (same !== attempt) return 'another hand-in counts';
   const { lateDaysUsed = 0 } = student;
@@ -195,7 +197,7 @@ function causeOf(before: EarlierGrade, grade: StudentGrade, voidTests: number): 
     return `the roster's "late days used" was ${before.student.lateDaysUsed}, and is ${lateDaysUsed}: it must count only earlier assignments`;
   if (gained('override') < 0) return 'an override no longer holds';
   // A void test also loses its line if the student passes it now, or if an override sets its points.
-  if (gained('voided') < 0 && voidTests === 0) return 'a test is no longer void';
+  if (gained('voided') < 0 && book.rulings.voided.size === 0) return 'a test is no longer void';
   return worth < before.worth
     ? `the round was worth ${pointsText(before.worth)}, and is worth ${pointsText(worth)}`
     : undefined;

@@ -107,6 +107,7 @@ describe('a table of times', () => {
   });
 
   it.each([
+    ['student,handed in\nada,46300.83\n', 'a spreadsheet may have turned a date into this number'],
     ['student,when\nada,x\n', 'line 1: there is no column "handed in"'],
     [
       'student,handed in\nada,2026-10-05 20:00\n',
