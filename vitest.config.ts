@@ -3,7 +3,7 @@ import { availableParallelism } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config';
 import { findChromium } from './tests/browser/find-chromium.ts';
-import { hasChanged, isLabAffected } from './tests/course/recent-changes.ts';
+import { hasChanged, isLabAffected, UNDER_EVERY_LAB } from './tests/course/recent-changes.ts';
 import { isTried } from './tests/course/some-labs.ts';
 
 const ROOT = import.meta.dirname;
@@ -45,10 +45,26 @@ const SLOW_IN_BASE = {
   'packages/explorer': ['bounds', 'eventually', 'readme', 'row-table', 'second-thread'],
 };
 
-/** Those of them that no recent change can have broken. */
-const UNAFFECTED = Object.entries(SLOW_IN_BASE)
-  .filter(([folder]) => !hasChanged(`${folder}/`, 'simulator/', 'package-lock.json'))
-  .flatMap(([folder, names]) => names.map((name) => `${folder}/tests/${name}.test.ts`));
+/** The slowest test files of the packages that run labs. */
+const SLOW_IN_HARNESS = { 'packages/harness': ['fault-arbitraries', 'swarm', 'test-program'] };
+const SLOW_IN_LANGUAGES = { 'packages/languages': ['first-contact', 'mistranslation'] };
+
+/** The slow files of these workspaces, unless their workspace or one of these dependencies has changed. */
+function unaffected(slow: Record<string, string[]>, dependencies: readonly string[]): string[] {
+  return Object.entries(slow)
+    .filter(([folder]) => !hasChanged(`${folder}/`, ...dependencies))
+    .flatMap(([folder, names]) => names.map((name) => `${folder}/tests/${name}.test.ts`));
+}
+
+const UNAFFECTED = [
+  ...unaffected(SLOW_IN_BASE, ['simulator/', 'package-lock.json']),
+  ...unaffected(SLOW_IN_HARNESS, UNDER_EVERY_LAB),
+  ...unaffected(SLOW_IN_LANGUAGES, [
+    ...UNDER_EVERY_LAB,
+    'labs/first-contact/',
+    'labs/lamport-clocks/',
+  ]),
+];
 
 const GRADER = ['packages/grader/', 'packages/cli/src/commands/grade', 'packages/cli/bin/'];
 
@@ -67,8 +83,9 @@ const THOROUGH = [
   'packages/{grader,handout,languages,maelstrom,runtime}/tests/**/*',
   'packages/cli/tests/{autograder,bin,grade*,lab-bundle,new-mutant,outside-lab,record,survivors}',
   'packages/cli/tests/{*-failure*,command-line,diagnosis,threads/share-out,watch}',
-  'packages/harness/tests/{fault-arbitraries,swarm,test-program}',
-  ...Object.entries(SLOW_IN_BASE).map(([folder, names]) => `${folder}/tests/{${names.join()}}`),
+  ...Object.entries({ ...SLOW_IN_BASE, ...SLOW_IN_HARNESS }).map(
+    ([folder, names]) => `${folder}/tests/{${names.join()}}`,
+  ),
 ].map((pattern) => `${pattern}.test.ts`);
 
 const testsIn = (folder: string): string => `${folder}/tests/**/*.test.ts`;

@@ -21,7 +21,7 @@ export function hasChanged(...starts: readonly string[]): boolean {
 }
 
 /** All that the files `tests/course/<lab>-*.test.ts` run, beside their lab. */
-const UNDER_EVERY_LAB = [
+export const UNDER_EVERY_LAB: readonly string[] = [
   'simulator/src/',
   'packages/checkers/src/',
   'packages/explorer/src/',
