@@ -2,6 +2,7 @@ import { labTest } from '@netsplit/harness';
 import type { Swim } from '../../contract.ts';
 import { periods, probesOf } from '../group.ts';
 import { amongPuppets } from '../puppets.ts';
+import { shuffleAllMembers } from './long-rounds.ts';
 
 const OTHERS = 8;
 const ROUNDS = 12;
@@ -33,5 +34,6 @@ export const newOrders = labTest<Swim>({
       `m1 probed ${first} in its first round, and ${second} in its second. Apart from where they begin, its ${ROUNDS} rounds have ${circles.size === 1 ? 'the same order' : `only ${circles.size} orders`}`,
       probes[2 * OTHERS - 1],
     );
+    await shuffleAllMembers(subject);
   },
 });

@@ -2,6 +2,7 @@ import { labTest, type Subject } from '@netsplit/harness';
 import type { Swim } from '../../contract.ts';
 import { spreadRounds } from '../../given.ts';
 import { FIRST_INCARNATION, periods } from '../group.ts';
+import { suspectTheKnownIncarnation } from './known-incarnation.ts';
 import { expectPlainWait } from './plain-wait.ts';
 import { amongPuppets, expectBelief, expectWait, inWords, news, tell } from '../puppets.ts';
 
@@ -18,6 +19,7 @@ export const incarnations = labTest<Swim>({
     await missTheRefutation(subject);
     await hearOutdatedNews(subject);
     await readPastItself(subject);
+    await suspectTheKnownIncarnation(subject);
   },
 });
 

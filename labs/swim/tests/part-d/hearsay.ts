@@ -17,6 +17,7 @@ import {
 } from '../puppets.ts';
 import { howOften } from '../how-often.ts';
 import { refuteManyTimes } from './many-refutations.ts';
+import { passOnAStranger } from './strangers.ts';
 
 export const hearsayOfLives = labTest<Swim>({
   id: 'D16',
@@ -30,6 +31,7 @@ export const hearsayOfLives = labTest<Swim>({
     await hearTheFailed(subject);
     await tellTheFailed(subject);
     for (const kind of ['ping', 'ping-req', 'ack', 'hello'] as const) await meet(subject, kind);
+    await passOnAStranger(subject);
     await meetAfterRefutations(subject);
     await hearANewcomer(subject);
     await countWithoutTheLeft(subject);
