@@ -252,6 +252,52 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
     ['dissemination.ts', 'if (carried.length === MOST_UPDATES) break;', ''],
     ['dissemination.ts', 'carried.push(rumour.update);', 'if (carried.length < MOST_UPDATES) $&'],
   ],
+  [
+    'a proxy that refuses errands while its own probe waits for proxies',
+    'A9',
+    /did not ping m4 at all.*while your own probe waits/,
+    ['prober.ts', 'this.hasAsked(proxies);', '$& this.askedFor = number;'],
+    ['prober.ts', 'lastNumber = 0;', '$& askedFor = -1;'],
+    [
+      'prober.ts',
+      'target: NodeId): void {\n    const number',
+      'target: NodeId): void { if (this.askedFor === this.probe?.number) return; const number',
+    ],
+  ],
+  [
+    'an ack that is compared with the node of a later life',
+    'D4',
+    /probed m4#2 .*got its ack.*Keep the whole name/,
+    ['prober.ts', 'probe.member !== member) return;', 'nodeOf(probe.member) !== member) return;'],
+  ],
+  [
+    'a later life that is kept without an output',
+    'D4',
+    /told m1 of m4#2, and m1 never output that name/,
+    ['believer.ts', 'this.spread(update);', 'if (update.member === node) $&'],
+  ],
+  [
+    'a wait that grows with the health',
+    'E4',
+    /its health is bad.*not from the length of your present period/,
+    ['lifeguard.ts', 'this.size()) * PERIOD_MS', 'this.size()) * this.periodMs()'],
+  ],
+  [
+    'a shortest wait in periods instead of milliseconds',
+    'E4',
+    /72 ms after its own suspicion.*by PERIOD_MS/,
+    ['lifeguard.ts', 'this.size()) * PERIOD_MS', 'this.size())'],
+  ],
+  [
+    'witnesses that all count the same',
+    'E8',
+    /the same share.*use the logarithm/,
+    [
+      'lifeguard.ts',
+      'naturalLogarithm(otherWitnesses + 1) / naturalLogarithm(enough + 1)',
+      'otherWitnesses / enough',
+    ],
+  ],
 ];
 
 it.for(MISTAKES)(

@@ -47,14 +47,24 @@ import {
   noSuspicion,
   untoldSuspect,
 } from './refutations.ts';
+import { unconfirmedCrash, unrecordedLife, wastedAck } from './restarts.ts';
 import { missedReunion } from './reunions.ts';
 import { reusedName } from './reused-name.ts';
 import { borrowedName, ignoredLife, inventedIncarnation } from './senders.ts';
 import { lostRefutation, lostVerdict } from './skipped-steps.ts';
 import { keptNews, mishandledNews } from './stopped-news.ts';
 import { idleTimer, raisedSuspicion, restartedByAProbe, wrongUnit } from './suspicion-timers.ts';
+import { hastyReport } from './suspicion-times.ts';
 import { deafAndSilent, forgivenSilence, ignoredLeaver } from './unanswered-pings.ts';
 import { unreadNews } from './unread-news.ts';
+import {
+  belowTheShortest,
+  endlessWait,
+  linearWait,
+  overcountedWitnesses,
+  unsuspectedVictim,
+  wrongLoneWait,
+} from './wait-lengths.ts';
 import {
   firstWitnessCounts,
   repeatedWitness,
@@ -164,8 +174,13 @@ export function withCauses(test: LabTest): readonly LabTest[] {
         firstNameInAMessage,
         reusedName,
         wrongOwnName,
+        hastyReport,
         ignoredLife,
+        unconfirmedCrash,
         missedIntroduction,
+        unannouncedName,
+        wastedAck,
+        unrecordedLife,
       );
     case 'D5':
       return explained([test], missedReunion, forgottenFailure);
@@ -198,15 +213,20 @@ export function withCauses(test: LabTest): readonly LabTest[] {
     case 'E4':
       return explained(
         explainedStops([test], timerInThePast),
+        unsuspectedVictim,
+        endlessWait,
         unheardWitnesses,
         firstWitnessCounts,
         waitOfASmallerGroup,
         deafAndSilent,
+        belowTheShortest,
+        wrongLoneWait,
+        overcountedWitnesses,
       );
     case 'E7':
       return explained([test], restartedPeriod, unaskedProxyIsSilent);
     case 'E8':
-      return explained(explainedStops([test], timerInThePast), waitFromAWitness);
+      return explained(explainedStops([test], timerInThePast), waitFromAWitness, linearWait);
     default:
       return [test];
   }

@@ -18,7 +18,7 @@ export const leftAlone = labTest<Swim>({
       reports.length > 0,
       'm2 crashed, and m1 never reported it',
       undefined,
-      'Make A1 to A3 pass first.',
+      'In a group of two there is no proxy to ask. A probe without an ack fails all the same, so judge it when its period ends, whether you have sent ping-reqs or not. If A1 to A3 fail, too, begin with those.',
     );
     const [first, again] = reports.filter(({ data }) => data.state === 'confirmed');
     cluster.expect(

@@ -110,7 +110,7 @@ async function hearAnOutdatedWelcome(subject: Subject<Swim>): Promise<void> {
       newer,
       story,
       heard,
-      "Read the updates of every message, also while you wait for a 'welcome'.",
+      "Read the updates of every message, also while you wait for a 'welcome'. A suspicion is news also if you did not know its member.",
     );
     expectBelief(
       cluster,
