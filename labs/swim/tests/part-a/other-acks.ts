@@ -9,6 +9,7 @@ import { amongPuppets, deliver, losePings, nextSent, numberOf, sentSince } from 
 export async function hearOtherAcks(subject: Subject<Swim>): Promise<void> {
   for (let count = 2; count <= PROXIES; count++) await hearSeveralProxies(subject, count);
   await askAfterALateAck(subject);
+  await hearTheLastAckAgain(subject);
 }
 
 async function hearSeveralProxies(subject: Subject<Swim>, count: number): Promise<void> {
@@ -59,5 +60,23 @@ async function askAfterALateAck(subject: Subject<Swim>): Promise<void> {
     `m1 probed ${from} under the number ${numberOf(probe)} (#${probe.event}). It got only an ack with the number ${numberOf(old)} of an earlier ping, and asked no proxy`,
     ack,
     'An ack with another number does not answer the probe, also if the target sent it. So it does not stop the timer for the ack either.',
+  );
+}
+
+/** In a group of two, each probe has the target of the one before. */
+async function hearTheLastAckAgain(subject: Subject<Swim>): Promise<void> {
+  const cluster = await amongPuppets(subject, 2);
+  const old = await nextSent(cluster, 'ping');
+  await cluster.runFor(periods(0.5));
+  losePings(cluster);
+  const probe = await nextSent(cluster, 'ping');
+  const said = { from: 'm2', number: numberOf(old), member: 'm2', updates: [] };
+  const ack = await deliver(cluster, { kind: 'ack', ...said });
+  await cluster.runFor(periods(1));
+  cluster.expect(
+    reportsOf(cluster, 'm2').length > 0,
+    `m1 probed m2 under the number ${numberOf(probe)} (#${probe.event}). It got only a copy of the ack of the probe before, with the number ${numberOf(old)}, and did not report m2`,
+    ack,
+    'Only the number of the present probe answers it. That of the last probe does not, also if the target is the same. If A10 fails, too, begin there.',
   );
 }

@@ -14,6 +14,7 @@ import {
   sentSince,
   tell,
 } from '../puppets.ts';
+import { keepMuchNews } from './much-news.ts';
 
 export const everyUpdate = labTest<Swim>({
   id: 'B8',
@@ -26,6 +27,7 @@ export const everyUpdate = labTest<Swim>({
     await hearARelayedAck(subject);
     await readPastOldNews(subject);
     await overtakeOldNews(subject);
+    await keepMuchNews(subject);
   },
 });
 
