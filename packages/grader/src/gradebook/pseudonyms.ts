@@ -68,6 +68,8 @@ export function anonymised(
       .sort((one, other) => (one.student.id < other.student.id ? -1 : 1)),
     unclaimed: book.unclaimed.map((entry) => ({
       ...entry,
+      // The reason why a hand-in waits may have ids, numbers and names.
+      why: entry.isDecided ? entry.why : 'its student is unknown',
       handIn: anonymousHandIn(entry.handIn, pseudonymOf(secret, entry.handIn.student), redactAll),
     })),
     unusedTimes: (book.unusedTimes ?? []).map((time) => ({

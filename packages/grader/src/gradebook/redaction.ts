@@ -1,6 +1,7 @@
 // Finds the names of students in a text, and replaces them.
 
 import type { HandIn } from '../class/records.ts';
+import { fileNameHider } from './file-names.ts';
 import { BETWEEN_WORDS, keyOf, keyReplacer, keysOf } from './name-search.ts';
 import type { Student } from './roster.ts';
 
@@ -34,12 +35,14 @@ export function redactor(
   pseudonymOf: (id: string) => string,
 ): Redact {
   const replace = replaceNames(students);
-  return (text) =>
+  const hideFileNames = fileNameHider(students);
+  const withPseudonyms: Redact = (text) =>
     replace(text, (_found, student, isVague) => {
       if (student === GROUP) return '[group]';
       // An ordinary word, as in "May I ask", would give its pseudonym away.
       return student === undefined || isVague ? '[name]' : pseudonymOf(student.id);
     });
+  return (text) => hideFileNames(withPseudonyms(text));
 }
 
 /** Stands for the owner of a group's name. */

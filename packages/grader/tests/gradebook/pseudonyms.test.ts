@@ -85,6 +85,28 @@ describe('an anonymous gradebook', () => {
     expect(JSON.stringify(anonymised(spelled, SECRET))).not.toMatch(/hopper|\bli\b|wu_/i);
   });
 
+  it.each(['GraceHopper', 'gracehopper_lab1', 'hoppergrace', 'HopperLab1', 'raftHOPPER'])(
+    'has no name that is run together in the file %s.rar',
+    (stem) => {
+      const problem = `${stem}.rar is a RAR archive, and so is notes.rar.`;
+      const made = book({
+        roster: [{ id: 's2', name: 'Grace Hopper' }],
+        handIns: [handIn('s2', { submission: '', problem })],
+      });
+      expect(jsonLines(anonymised(made, SECRET))).toContain(
+        '[name].rar is a RAR archive, and so is notes.rar',
+      );
+    },
+  );
+
+  it('has no name in the reason why a hand-in waits', () => {
+    const who = { sid: 's2', name: 'Jim Gray', email: 'jim@home.example' };
+    const roster = [{ id: 's2', name: 'Grace Hopper' }];
+    const made = anonymised(book({ roster, handIns: [handIn(who.email, { who })] }), SECRET);
+    expect(made.unclaimed).toHaveLength(1);
+    expect(JSON.stringify(made.unclaimed)).not.toMatch(/s2|Grace|Jim/);
+  });
+
   it('keeps ordinary words that are also names, and hides a name with a dotted capital', () => {
     const said = 'A long timer may fire, and Math.max will hide it';
     const roster = ['Will Long', 'Max May', 'İlker İnan'].map((name, at) => ({
