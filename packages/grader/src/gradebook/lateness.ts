@@ -123,7 +123,10 @@ export function penaltyFor(
   const covered = Math.min(days, left);
   const beyond = days - covered;
   const percent = Math.min(100, beyond * policy.percentADayBeyond);
-  const lateDaysText = `${covered} of ${left} late ${left === 1 ? 'day' : 'days'} left ${covered === 1 ? 'is' : 'are'} used`;
+  const lateDaysText =
+    left === 0
+      ? 'no late day is left'
+      : `${covered} of ${left} late ${left === 1 ? 'day' : 'days'} left ${covered === 1 ? 'is' : 'are'} used`;
   return {
     points: deduction(earned, percent),
     lateDaysUsed: covered,

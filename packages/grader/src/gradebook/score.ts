@@ -129,13 +129,16 @@ function scorePart(
 ): PartScore {
   const { allOrNothing = false, passPercent = 100, cap } = rubric.parts[part.part] ?? {};
   const isHandedIn = handIn !== undefined;
-  const results = part.tests.map((worth) => ({
-    worth,
-    ...statusOf(handIn, verdicts.get(worth.test.id)),
-    isVoided: isHandedIn && voided.has(worth.test.id),
-  }));
-  const hasFailures = results.some(({ status, isVoided }) => status !== 'passed' && !isVoided);
-  const isAllWithheld = allOrNothing && hasFailures;
+  const results = part.tests.map((worth) => {
+    const result = statusOf(handIn, verdicts.get(worth.test.id));
+    const isVoided = isHandedIn && voided.has(worth.test.id);
+    const hasFullOverride = overrides.some(
+      (one) => one.test === worth.test.id && one.points >= worth.points && one.points > 0,
+    );
+    const countsAsPassed = result.status === 'passed' || isVoided || hasFullOverride;
+    return { worth, ...result, isVoided, countsAsPassed };
+  });
+  const isAllWithheld = allOrNothing && results.some(({ countsAsPassed }) => !countsAsPassed);
   const allTests = parts.flatMap(({ tests }) => tests.map(({ test }) => test));
   const lines: Line[] = [];
   const tests = results.map(({ worth, status, verdict, isVoided }): TestScore => {
@@ -181,7 +184,7 @@ function scorePart(
     const title = isExtra ? `Part ${part.part}, extra credit` : `Part ${part.part}`;
     lines.push({
       kind,
-      text: `${title}: ${done} of ${all.length} tests pass${byDecision}`,
+      text: `${title}: ${isHandedIn ? `${done} of ${all.length} tests pass` : 'no hand-in counts'}${byDecision}`,
       points: sumOf(own.map(({ earned }) => earned)),
     });
   }
@@ -229,16 +232,12 @@ function withheld(
 
 /** Whether a part counts as passed for parts that need it. */
 function passes(
-  raw: readonly {
-    readonly worth: TestWorth;
-    readonly status: TestScore['status'];
-    readonly isVoided: boolean;
-  }[],
+  raw: readonly { readonly worth: TestWorth; readonly countsAsPassed: boolean }[],
   part: PartWorth,
   passPercent: number,
 ): boolean {
   const counted = raw.filter(({ worth }) => !worth.isExtra);
-  const done = counted.filter(({ status, isVoided }) => status === 'passed' || isVoided);
+  const done = counted.filter(({ countsAsPassed }) => countsAsPassed);
   if (passPercent === 100) return done.length === counted.length;
   return sumOf(done.map(({ worth }) => worth.points)) >= (part.points * passPercent) / 100;
 }

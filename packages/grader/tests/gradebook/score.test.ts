@@ -66,6 +66,20 @@ describe('points', () => {
     expect(grade([], rubric).points).toBe(6);
   });
 
+  it.each([
+    [1, 6],
+    [0.5, 1.5],
+  ])('that are withheld follow an override of %d for the one failed test', (points, total) => {
+    const override = decision(1, {
+      kind: 'override',
+      student: 'ada',
+      test: 'A2',
+      data: { points },
+    });
+    const rubric = { parts: { B: { needs: ['A'] }, C: { needs: ['B'] } } };
+    expect(grade(['A2'], rubric, [override]).points).toBe(total);
+  });
+
   it('of a part that needs a share of another are given at that share', () => {
     const rubric = { parts: { A: { passPercent: 50 }, B: { needs: ['A'] } } };
     expect(grade(['A2'], rubric).points).toBe(5);
