@@ -200,5 +200,15 @@ test('a report names the new group as the cause of a fallen score', async () => 
   const { write, report } = resultsWith('moved', { 'roster.csv': roster('blue') });
   await report();
   write('roster.csv', roster('red'));
-  expect(await report()).toMatch(/cem: .*not one of their present group, "red"/);
+  const said = await report();
+  expect(said).toMatch(/cem: .*not one of their present group, "red"/);
+  expect(said).toContain('The group of cem has changed during this round');
+});
+
+test('a report does not warn of a group that only has a new name', async () => {
+  const roster = (team: string) => `student,team\nalice,red\nbob,${team}\ncem,${team}\n`;
+  const { write, report } = resultsWith('renamed', { 'roster.csv': roster('blue') });
+  await report();
+  write('roster.csv', roster('green'));
+  expect(await report()).not.toContain('has changed');
 });

@@ -15,7 +15,7 @@ export const auditEntrySchema = z.object({
     'handed-in',
     /** A later download of a platform had another late mark for a hand-in. */
     'late-mark-changed',
-    /** A later export of Gradescope took a hand-in back, or restored it. */
+    /** A later export of Gradescope took a hand-in back, restored it, or had other data about its student. */
     'export-changed',
     /** A person named the student of some hand-ins. */
     'assigned',

@@ -140,8 +140,8 @@ async function takeInClass(
       if (handIn.submission !== '') await queue.askFirst(round, handIn.submission);
       onEvent({ kind: 'taken-in', handIn, of: found.submissions.length });
     }
-    for (const [handIn, mark] of changedByExport(found.submissions, before))
-      await store.markTakenBack(round, handIn, mark);
+    for (const [handIn, change] of changedByExport(found.submissions, before))
+      await store.followExport(round, handIn, change);
     await endIntake(store, round, paths);
     if (differing.length > 0) onEvent({ kind: 'other-tests', handIns: differing });
   } finally {

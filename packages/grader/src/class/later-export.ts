@@ -1,31 +1,39 @@
-// An export of Gradescope has the active submission of each student. A student can activate an older one, or leave a group.
+// An export of Gradescope has the active submission of each student. A student can activate an older one or leave a group, and the
+// staff can correct a student's number or name.
 
 import { basename } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import type { Handed } from '../intake/class-files.ts';
 import type { HandIn } from './records.ts';
-import type { KeptHandIn } from './store.ts';
 
-type Listed = Pick<HandIn, 'path' | 'who' | 'handedInAt'>;
+/** The fields of a hand-in that a later export may change. */
+export type ExportChange = Pick<HandIn, 'who' | 'takenBack'>;
 
-const isOfGradescope = ({ path, who }: Listed): boolean =>
-  who !== undefined && /^submission_\d+$/.test(basename(path));
+/** The name of a hand-in's folder in an export of Gradescope, which partners share; undefined for any other hand-in. */
+export function gradescopeFolder({ path, who }: Pick<HandIn, 'path' | 'who'>): string | undefined {
+  return who === undefined ? undefined : /^submission_\d+$/.exec(basename(path))?.[0];
+}
 
-/** The kept hand-ins that these submissions take back or restore, each with its new mark. Hand-ins that they do not mention keep theirs. */
-export function changedByExport(
+/** The kept hand-ins that these submissions change. Hand-ins that they do not mention stay as they are. */
+export function changedByExport<Kept extends HandIn>(
   submissions: readonly Handed[],
-  kept: readonly KeptHandIn[],
-): readonly (readonly [KeptHandIn, HandIn['takenBack']])[] {
-  const listed = submissions.filter(isOfGradescope);
-  const folders = new Set(listed.map(({ path }) => basename(path)));
+  kept: readonly Kept[],
+): readonly (readonly [Kept, ExportChange])[] {
+  const listed = submissions.filter((one) => gradescopeFolder(one) !== undefined);
+  const folders = new Set(listed.map(gradescopeFolder));
   const active = new Map(listed.map((one) => [one.name, one]));
-  const markOf = ({ student, path, handedInAt = '', takenBack }: HandIn): HandIn['takenBack'] => {
-    const own = active.get(student);
-    if (own !== undefined && basename(own.path) === basename(path)) return undefined;
-    if (folders.has(basename(path))) return 'not-theirs';
-    return Date.parse(own?.handedInAt ?? '') < Date.parse(handedInAt) ? 'for-older' : takenBack;
+  const markOf = (handIn: HandIn, own: Handed | undefined): HandIn['takenBack'] => {
+    const folder = gradescopeFolder(handIn);
+    if (own !== undefined && gradescopeFolder(own) === folder) return undefined;
+    if (folders.has(folder)) return 'not-theirs';
+    const isOlder = Date.parse(own?.handedInAt ?? '') < Date.parse(handIn.handedInAt ?? '');
+    return isOlder ? 'for-older' : handIn.takenBack;
   };
-  return kept
-    .filter(isOfGradescope)
-    .map((handIn) => [handIn, markOf(handIn)] as const)
-    .filter(([{ takenBack }, mark]) => mark !== takenBack);
+  return kept.flatMap((handIn) => {
+    if (gradescopeFolder(handIn) === undefined) return [];
+    const own = active.get(handIn.student);
+    const change = { who: own?.who ?? handIn.who, takenBack: markOf(handIn, own) };
+    const isSame = isDeepStrictEqual(change, { who: handIn.who, takenBack: handIn.takenBack });
+    return isSame ? [] : [[handIn, change] as const];
+  });
 }

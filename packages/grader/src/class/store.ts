@@ -3,6 +3,7 @@ import { type Verdict, verdictSchema } from '../grade/verdict.ts';
 import type { LeftOut } from '../intake/class-files.ts';
 import type { Submission } from '../intake/intake.ts';
 import { appendToAudit, type AuditEntry } from './audit.ts';
+import type { ExportChange } from './later-export.ts';
 import {
   type Decision,
   decisionSchema,
@@ -168,14 +169,10 @@ export class ClassStore {
     await this.#mark(round, handIn, change, 'late-mark-changed', { isLate });
   }
 
-  /** Records that a later export has taken a hand-in back; undefined if it has restored it. */
-  async markTakenBack(
-    round: KeptRound,
-    handIn: KeptHandIn,
-    takenBack: HandIn['takenBack'],
-  ): Promise<void> {
-    const details = { takenBack: takenBack ?? null };
-    await this.#mark(round, handIn, { takenBack }, 'export-changed', details);
+  /** Records what a later export of Gradescope says about a hand-in. The log names no student. */
+  async followExport(round: KeptRound, handIn: KeptHandIn, change: ExportChange): Promise<void> {
+    const details = { takenBack: change.takenBack ?? null };
+    await this.#mark(round, handIn, change, 'export-changed', details);
   }
 
   async #mark(

@@ -23,7 +23,7 @@ export interface Attribution {
 export interface Unclaimed {
   readonly handIn: HandIn;
   readonly why: string;
-  /** A person decided that it belongs to nobody. */
+  /** A person decided that it belongs to nobody, or its platform has taken it back. */
   readonly isDecided: boolean;
 }
 
@@ -53,6 +53,11 @@ export function attribute(
   const doubtAbout = matchDoubts(handIns, students, seen);
   const byMembers = new Map<readonly Student[], HandIn[]>();
   const unclaimed: Unclaimed[] = [];
+  const wait = (handIn: HandIn, why: string): void => {
+    // After a correction of its email, a submission is there again under the new one.
+    const isDecided = handIn.takenBack === 'not-theirs';
+    unclaimed.push({ handIn, why: isDecided ? TAKEN_BACK : why, isDecided });
+  };
   for (const handIn of handIns) {
     const belongsTo = assigned.get(keyOf(handIn.student));
     if (keyOf(belongsTo ?? '') === NOBODY) {
@@ -73,13 +78,13 @@ export function attribute(
         members === undefined
           ? UNKNOWN_NAME
           : `${owners.length} students or groups of the roster have this name`;
-      unclaimed.push({ handIn, why, isDecided: false });
+      wait(handIn, why);
       continue;
     }
     const isSettled = belongsTo !== undefined || numbered !== undefined || roster === undefined;
     const why = isSettled ? undefined : doubtAbout(handIn, members);
     const theirs = byMembers.get(members);
-    if (why !== undefined) unclaimed.push({ handIn, why, isDecided: false });
+    if (why !== undefined) wait(handIn, why);
     else if (theirs === undefined) byMembers.set(members, [handIn]);
     else theirs.push(handIn);
   }
@@ -143,6 +148,8 @@ function byEarlierWorksheets(
     return namesakes.find((members) => members.includes(student));
   };
 }
+
+const TAKEN_BACK = 'a later export of Gradescope lists this submission without that account';
 
 /** Why a hand-in that fits no student waits. */
 export const UNKNOWN_NAME = 'the roster has no student of this name';

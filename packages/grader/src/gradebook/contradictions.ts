@@ -3,6 +3,7 @@
 import type { HandIn, PlatformStudent } from '../class/records.ts';
 import { linesOfStudentSearch } from './id-change.ts';
 import type { Student } from './roster.ts';
+import { isGiven, sharesName } from './same-person.ts';
 import { alone, keyOf, StudentIndex } from './student-index.ts';
 
 export const NAMESAKES = 'several students of this name have handed in';
@@ -26,19 +27,33 @@ export function contradictions(
   const holderOf = (identifier: string | undefined): Student | undefined =>
     identifier === undefined ? undefined : studentsIn(index.byIdentifier(identifier))[0];
   const hasNumbers = accounts.some(({ sid }) => holderOf(sid) !== undefined);
-  const identified = new Set(
-    accounts.flatMap(({ sid, email }) => [holderOf(sid), holderOf(email)]),
-  );
+  /** The emails of the accounts that each student's number or email identifies. */
+  const emailsOf = new Map<Student | undefined, Set<string>>();
+  for (const { sid, email = '' } of accounts) {
+    for (const holder of [holderOf(sid), holderOf(email)])
+      emailsOf.set(holder, (emailsOf.get(holder) ?? new Set()).add(keyOf(email)));
+  }
   const linesOf = linesOfStudentSearch(roster, seen);
 
   const onlyByName = ({ sid, email }: PlatformStudent, student: Student): string | undefined => {
     const earlier = new StudentIndex([linesOf(student)]);
     if ([sid, email].some((one) => one !== undefined && earlier.byIdentifier(one).length > 0))
       return undefined;
-    if (identified.has(student)) return NAMESAKES;
-    return sid !== undefined && hasNumbers
+    const emails = emailsOf.get(student);
+    if (emails !== undefined) return email && emails.has(keyOf(email)) ? undefined : NAMESAKES;
+    return isGiven(sid) && hasNumbers
       ? `only its name fits ${student.id}, and its student number ${sid} is not on the roster`
       : undefined;
+  };
+
+  /** Students type their numbers, and one wrong digit may give a classmate's. */
+  const onlyByNumber = ({ name }: PlatformStudent, holder: Student): string | undefined => {
+    if (name === undefined) return undefined;
+    const lines = [holder, ...linesOf(holder)];
+    const isAlike = lines.some((line) => sharesName(line, { id: name, name }));
+    return isAlike && (emailsOf.get(holder)?.size ?? 0) < 2
+      ? undefined
+      : `its student number is that of ${holder.id} (${holder.name}), and its name is ${name}`;
   };
 
   return ({ who }, members) => {
@@ -53,9 +68,10 @@ export function contradictions(
     const own = named.find((student) => members.includes(student));
     const holder = byNumber ?? byEmail;
     if (holder === undefined) return own && onlyByName(who, own);
+    // A roster without names has the id in their place.
+    if (own !== undefined || holder.name === holder.id) return undefined;
     const [other] = named;
-    if (own !== undefined || other === undefined || keyOf(holder.name) === keyOf(holder.id))
-      return undefined;
+    if (other === undefined) return byNumber && onlyByNumber(who, byNumber);
     return `its ${byNumber ? 'student number' : 'email'} is that of ${holder.id}, and its name that of ${other.id}`;
   };
 }

@@ -8,7 +8,7 @@ import type { Gradebook } from './gradebook.ts';
 import { byEarlierLines, NOBODY } from './attribution.ts';
 import { BOTH_HAD_ID } from './id-change.ts';
 import { lastingNameOf } from './lasting-name.ts';
-import { keyOf, StudentIndex } from './student-index.ts';
+import { inOrder, keyOf, StudentIndex } from './student-index.ts';
 import type { Student, TableOptions } from './roster.ts';
 import { headOf, readTable } from './table.ts';
 
@@ -189,10 +189,10 @@ function answersOf(
 function likely(name: string, missing: readonly Student[]): string {
   const near = nearest(
     name,
-    missing.flatMap((student) => [student.name, student.id]),
+    missing.flatMap((student) => [student.name, inOrder(student.name), student.id]),
   );
   return missing
-    .filter((student) => student.name === near || student.id === near)
+    .filter(({ id, name: own }) => [own, inOrder(own), id].some((one) => one === near))
     .map(({ id }) => id)
     .join(' or ');
 }

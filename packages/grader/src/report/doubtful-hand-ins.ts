@@ -6,10 +6,14 @@ import type { StudentGrade } from '../gradebook/student-grade.ts';
 import { keyOf } from '../gradebook/student-index.ts';
 
 /** The reasons to check whether the right hand-in counts. */
-export function doubtfulHandIns(grade: StudentGrade, rubric: Rubric): readonly string[] {
-  return [takenBack(grade, rubric), sharedFileName(grade), draft(grade)].filter(
-    (doubt) => doubt !== undefined,
-  );
+export function doubtfulHandIns(
+  grade: StudentGrade,
+  rubric: Rubric,
+  isScoreSet: boolean,
+): readonly string[] {
+  // A score that was set by hand depends on no hand-in, but a shared name concerns another student, too.
+  const own = isScoreSet ? [] : [takenBack(grade, rubric), draft(grade)];
+  return [...own, sharedFileName(grade)].filter((doubt) => doubt !== undefined);
 }
 
 function takenBack({ attempt, attempts }: StudentGrade, { counts }: Rubric): string | undefined {

@@ -42,7 +42,7 @@ export function followUps(book: Book): readonly FollowUp[] {
       passedOver(grade),
       lackOfTime(grade),
       ...timeDoubts(grade, book.rubric),
-      ...doubtfulHandIns(grade, book.rubric),
+      ...doubtfulHandIns(grade, book.rubric, hasScoreSet(student, book)),
       waitingFileOf(grade),
       reassigned.get(student),
       disagreement(grade),
@@ -126,8 +126,10 @@ function disagreement({ student, partners, attempts, attempt }: StudentGrade): s
   );
   const { size } = new Set(latest.values());
   if (size < 2) return undefined;
+  // A file may have the name of the group, or of no member.
+  const from = size > partners.length + 1 ? `under ${size} names` : `from ${size} members`;
   const sender = senderOf(attempt.handIn)?.name ?? attempt.handIn.student;
-  return `the group "${student.group}" has different code from ${size} members, and that of ${sender} counts for all`;
+  return `the group "${student.group}" has different code ${from}, and that of ${sender} counts for all`;
 }
 
 function strandedDecisions(student: Student, { stranded = [] }: Book): readonly string[] {
@@ -138,20 +140,24 @@ function strandedDecisions(student: Student, { stranded = [] }: Book): readonly 
     );
 }
 
+function hasScoreSet({ id }: Student, { rulings }: Book): boolean {
+  const { overrides = [] } = rulings ?? {};
+  return overrides.some((one) => one.test === undefined && keyOf(one.student) === keyOf(id));
+}
+
 /** A better hand-in or a void may have come after an override. One of the whole score may even be older than the first hand-in. */
-function loweredByHand(grade: StudentGrade, { rubric, rulings }: Book): string | undefined {
+function loweredByHand(grade: StudentGrade, book: Book): string | undefined {
+  const { rubric } = book;
   const { student, attempts, tests, points } = grade;
-  const isScoreSet = rulings?.overrides.some(
-    (one) => one.test === undefined && keyOf(one.student) === keyOf(student.id),
-  );
+  const isScoreSet = hasScoreSet(student, book);
   const hasLoweredVoid = tests.some((test) => test.isVoided && test.earned < test.points);
-  if (attempts.length < 2 && !hasLoweredVoid && isScoreSet !== true) return undefined;
+  if (attempts.length < 2 && !hasLoweredVoid && !isScoreSet) return undefined;
   const rivals = attempts.filter(({ isCounted, lateness }) =>
     rubric.counts === 'last' ? isCounted : !lateness.isClosed,
   );
   const most = Math.max(...rivals.map(({ pointsByRules = 0 }) => pointsByRules));
   if (most <= points) return undefined;
-  const sets = isScoreSet === true ? 'sets' : 'of a test leaves';
+  const sets = isScoreSet ? 'sets' : 'of a test leaves';
   return `an override ${sets} ${pointsText(points)} points, and the hand-in earns ${pointsText(most)}`;
 }
 

@@ -316,12 +316,13 @@ function passedOf(tests: readonly ReportedTest[]): Markup | undefined {
 
 function attemptsOf({ attempts }: StudentGrade, timeZone: string | undefined): Markup | undefined {
   if (attempts.length < 2) return undefined;
+  const hasOverride = attempts.some(({ pointsByRules }) => pointsByRules !== undefined);
   const rows = attempts.map(
-    ({ handIn, points, isCounted, lateness }, at) =>
+    ({ handIn, points, pointsByRules = points, isCounted, lateness }, at) =>
       html`<tr${isCounted ? html` class="counted"` : undefined}>
       <th scope="row">${at + 1}</th>
       <td>${moment(handIn.handedInAt, timeZone)}</td>
-      <td class="number">${pointsText(points)}</td>
+      <td class="number">${pointsText(pointsByRules)}</td>
       <td>${isCounted ? 'counts' : lateness.isClosed ? 'too late to count' : ''}</td>
     </tr>`,
   );
@@ -332,7 +333,7 @@ function attemptsOf({ attempts }: StudentGrade, timeZone: string | undefined): M
       [
         columnHead('No.'),
         columnHead('Handed in'),
-        columnHead('Points', true),
+        columnHead(hasOverride ? 'Points without overrides' : 'Points', true),
         columnHead(html`<span class="unseen">Counts</span>`),
       ],
       rows,

@@ -10,7 +10,7 @@ export function waitingFiles(
     .filter(({ isDecided }) => !isDecided)
     .map(({ handIn }) => ({
       file: basename(handIn.path),
-      words: new Set(wordsOf(handIn.student)),
+      words: new Set(wordsOf([handIn.student, handIn.who?.name, handIn.who?.sid].join(' '))),
     }));
   return ({ student: { id, login, github, name }, isOpen }) => {
     if (isOpen) return undefined;

@@ -269,6 +269,24 @@ describe('a submission of Gradescope', () => {
     ]);
   });
 
+  it('waits if only its number fits, and its name is unlike', () => {
+    expect(whyWaits(of('James Grey', '9001', 'james@home.example'))).toEqual([
+      'its student number is that of 9001 (Ada Lovelace), and its name is James Grey',
+    ]);
+    expect(whyWaits(ada, of('Ada Byron', '9001', 'byron@home.example'))).toHaveLength(1);
+    expect(whyWaits(of('Ada Byron', '9001', 'byron@home.example'))).toEqual([]);
+  });
+
+  it('is no namesake of the same account with a number', () => {
+    const [before, after] = [undefined, '9003'].map((sid) => of('Wei Li', sid, 'w@home.example'));
+    expect(whyWaits(before!, after!)).toEqual([]);
+  });
+
+  it('does not wait once a later export lists it under another email', () => {
+    const old = { ...of('Wei', undefined, 'typo@u.example'), takenBack: 'not-theirs' } as const;
+    expect(attribute([old], roster).unclaimed).toMatchObject([{ isDecided: true }]);
+  });
+
   it('waits if only its name fits, and the roster has the numbers of the others', () => {
     expect(whyWaits(ada, of('Wei Li', '9004', 'wli2@u.example'))).toEqual([
       'only its name fits 9003, and its student number 9004 is not on the roster',
@@ -285,6 +303,7 @@ describe('a submission of Gradescope', () => {
   it.each([
     ['a private email', of('Wei Li', undefined, 'wei@home.example')],
     ['a number that nobody has', of('Wei Li', '9030', 'wli@u.example')],
+    ['N/A as its number', of('Wei Li', 'N/A', 'wei@home.example')],
     ['a nickname', of('Lee', undefined, 'wli@u.example')],
     ['another’s name beside its own number and email', of('Jim Gray', '9003', 'wli@u.example')],
   ])('is matched despite %s', (_, one) => {

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { parseHandInFacts } from '../../src/gradebook/hand-in-facts.ts';
 import type { Gradebook } from '../../src/index.ts';
 import { followUps } from '../../src/report/follow-up.ts';
-import { book, handIn, verdicts } from './a-class.ts';
+import { book, decision, handIn, verdicts } from './a-class.ts';
 
 const VERDICTS = [...verdicts('right'), ...verdicts('wrong', ['A1', 'A2'])];
 const rubric = {
@@ -67,6 +67,20 @@ describe('follow-up.csv names a student', () => {
     const roster = [{ ...ANN, github: 'annie' }];
     const handIns = [own, handIn('annie-1')];
     expect(whyOf(graded({ handIns, roster }))).toContain('annie-1.zip waits in whose.csv');
+  });
+
+  test('with a score whose name a waiting submission of Gradescope has', () => {
+    const of = (email: string) =>
+      handIn(email, { submission: 'right', who: { email, name: ANN.name } });
+    const handIns = [of(ANN.email), of('private@home.example')];
+    expect(whyOf(graded({ handIns }))).toContain('waits in whose.csv, and may be theirs');
+  });
+
+  test('whose hand-in Gradescope has taken back, until the score is set by hand', () => {
+    const handIns = [{ ...own, takenBack: 'not-theirs' } as const];
+    expect(whyOf(graded({ handIns }))).toContain('override the score');
+    const decisions = [decision(1, { kind: 'override', student: '901', data: { points: 6 } })];
+    expect(whyOf(graded({ handIns, decisions }))).toBe('');
   });
 
   test('who gets a later file by an old line of whose.csv', () => {

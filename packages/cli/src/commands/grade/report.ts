@@ -143,6 +143,7 @@ export async function writeRoundReports(
     capWarnings,
     changesSinceReports,
     earlierNameWarnings,
+    groupChangeWarnings,
     intakeWarning,
     rememberRoster,
     reusedIdWarnings,
@@ -174,6 +175,7 @@ export async function writeRoundReports(
     ? []
     : [
         ...earlierNameWarnings(named),
+        ...groupChangeWarnings(options.laterRound === undefined ? (rules.roster ?? []) : [], seen),
         ...reusedIdWarnings(named, seen, await store.decisions(round)),
       ];
   for (const warning of [...capWarnings(named), ...ofNames])

@@ -15,7 +15,8 @@ export async function similarPairs(
   { students }: Gradebook,
   lab: Lab,
 ): Promise<{ readonly similar: readonly ShownPair[]; readonly similarNotes: readonly string[] }> {
-  const { commonCodeNote, findSimilar, shownPairs } = await import('@netsplit/grader');
+  const { commonCodeNote, findSimilar, gradescopeFolder, shownPairs } =
+    await import('@netsplit/grader');
   const code = await publicCodeOf(lab);
   const filesOf = new Map<string, readonly ComparedFile[]>();
   const submissions = [];
@@ -25,11 +26,9 @@ export async function similarPairs(
     if (files === undefined) continue;
     filesOf.set(student.id, files);
     const print = await code.printOf(files);
-    submissions.push({
-      student: student.id,
-      print,
-      ...(student.group && { group: student.group }),
-    });
+    // Partners on Gradescope need no group on the roster.
+    const group = student.group ?? (attempt && gradescopeFolder(attempt.handIn));
+    submissions.push({ student: student.id, print, ...(group && { group }) });
   }
   const found = findSimilar({
     lab: lab.name,
