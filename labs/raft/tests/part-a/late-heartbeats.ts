@@ -50,6 +50,8 @@ async function reachACandidate(cluster: RaftCluster): Promise<void> {
   // The heartbeats arrive now, and the vote after them.
   cluster.heal();
   cluster.cutOneWay(candidate, old);
+  // A voter that has just heard its leader may refuse votes.
+  cluster.cutOneWay(old, voter);
   cluster.inject({ kind: 'hold', atMs: cluster.nowMs, forMs: 30, links: [[voter, candidate]] });
   await cluster.runFor(2 * HEARTBEAT_MS);
   if (request === undefined) return;
