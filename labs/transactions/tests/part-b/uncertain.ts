@@ -24,7 +24,7 @@ const invariants = [
 ];
 
 /** No output shows a participant's state. But a participant that got no message since its vote is uncertain. */
-export function expectNobodyUncertain(cluster: Run): void {
+export function expectNobodyUncertain(cluster: Run, advice?: string): void {
   const { acts } = cluster;
   const commit = acts.find(
     (act) =>
@@ -47,6 +47,7 @@ export function expectNobodyUncertain(cluster: Run): void {
       hasHeard,
       `${commit.node} committed t1 while ${node} was uncertain: ${node} voted yes in #${event}, and had got no message since`,
       commit,
+      advice,
     );
   }
 }

@@ -13,6 +13,7 @@ import {
   validity,
 } from '../commit-rules.ts';
 import { crashPoints, type Run, spread } from '../run.ts';
+import { expectNobodyUncertain } from './uncertain.ts';
 
 /** The turn of a third participant could repair what two overlapping turns have done. */
 const nodes = nodesOf({ 'coordinator-3pc': 1, 'participant-3pc': 2 });
@@ -44,6 +45,10 @@ export const unevenDelays = labTest<Transactions>({
         });
         begin(cluster);
         await settle(cluster);
+        expectNobodyUncertain(
+          cluster,
+          `Messages from and to ${slow} take ${SLOW_MS} ms, and all others ${FAST_MS} ms. The first reply to an announcement does not show that the others have it. Before a commit, wait for the replies of all, or for more than 10 ms.`,
+        );
         return cluster;
       };
       for (const crash of spread(crashPoints(await runWith(), ['c1']), 20)) await runWith(crash);
