@@ -3,13 +3,13 @@
 import { keyText } from '@netsplit/checkers';
 import type { Explainer, Finding } from '@netsplit/harness';
 import type { Transactions } from '../../contract.ts';
-import { DATABASE, type Result, type Step } from '../../given.ts';
+import { DATABASE, type Result, type Statement, type Step } from '../../given.ts';
 import type { Run } from '../run.ts';
 
 type Found = Finding<Transactions> | undefined;
 
 /** A statement that the database has ended. A commit or a rollback has no step. */
-interface Ended extends Result {
+export interface Ended extends Result {
   readonly act: ReturnType<Run['sent']>[number];
   readonly step: Step | undefined;
 }
@@ -20,7 +20,7 @@ function stepsOf({ operations }: Run, transaction: string): readonly Step[] {
 }
 
 /** The first result of each statement, in the order of the run. */
-function endedIn(cluster: Run): Ended[] {
+export function endedIn(cluster: Run): Ended[] {
   const firsts = new Map<string, Ended>();
   for (const act of cluster.sent(({ node, to }) => node === DATABASE && to !== DATABASE)) {
     const result = act.message as Result;
@@ -29,6 +29,22 @@ function endedIn(cluster: Run): Ended[] {
     if (!firsts.has(name)) firsts.set(name, { ...result, act, step });
   }
   return [...firsts.values()];
+}
+
+function statementsOf(cluster: Run, transaction: string) {
+  return cluster
+    .delivered(({ node, from }) => node === DATABASE && from !== DATABASE)
+    .map(({ event, message }) => ({ event, ...(message as Statement) }))
+    .filter((one) => one.transaction === transaction);
+}
+
+/** The first event in which the database may free the locks of a transaction: it aborts it, or gets its last statement. */
+export function endOf(cluster: Run, transaction: string): number {
+  const last = statementsOf(cluster, transaction).find((one) => !('key' in one));
+  const abort = endedIn(cluster).find(
+    (one) => one.transaction === transaction && one.kind === 'aborted',
+  );
+  return Math.min(last?.event ?? Infinity, abort?.act.event ?? Infinity);
 }
 
 function isCommit({ kind, step }: Ended): boolean {
@@ -86,6 +102,25 @@ function readAboveTheSnapshot(ended: readonly Ended[]): Found {
   return undefined;
 }
 
+/** The ways in which a check for conflicts can miss this one. */
+function missedConflict(own: readonly Ended[], key: string, rivalCommit: number): string {
+  const appends = own.filter(({ step }) => step?.kind === 'append');
+  const append = appends.find(({ step }) => step?.key === key)?.act.event ?? 0;
+  const later = own.find(({ step, act }) => step !== undefined && act.event > rivalCommit);
+  const isRead = own.some(({ step }) => step?.kind === 'read' && step.key === key);
+  return [
+    append < rivalCommit &&
+      `Its append in #${append} came before that commit, so a check at the append is not enough: check at the commit.`,
+    later !== undefined &&
+      `Its snapshot is that of its first statement of either kind, and the statement in #${later.act.event} must not renew it.`,
+    appends.length > 1 && 'It appends to several keys, and a conflict on one of them is enough.',
+    !isRead && `It has not read ${keyText(key)}, and the conflict counts all the same.`,
+    'Compare the snapshot with the time at which a version was committed, not with the start of its writer.',
+  ]
+    .filter(Boolean)
+    .join(' ');
+}
+
 function secondCommitterWins(cluster: Run, ended: readonly Ended[]): Found {
   const commits = ended.filter(isCommit);
   for (const [at, { transaction, act }] of commits.entries()) {
@@ -94,10 +129,11 @@ function secondCommitterWins(cluster: Run, ended: readonly Ended[]): Found {
       const theirs = appendedKeys(cluster, first.transaction);
       const key = appendedKeys(cluster, transaction).find((one) => theirs.includes(one));
       if (key === undefined) continue;
+      const own = ended.filter((one) => one.transaction === transaction);
       return {
         sentence: `${transaction} began in #${begin}, and ${first.transaction} committed an append to ${keyText(key)} in #${first.act.event}. Yet ${DATABASE} committed ${transaction} in #${act.event}`,
         at: act,
-        advice: `The first committer wins, so ${transaction} has to abort. At the commit, check each key that it appends to, also one that it has not read. Look for a version after its snapshot, which it took at its first statement of either kind.`,
+        advice: `The first committer wins, so ${transaction} has to abort. ${missedConflict(own, key, first.act.event)}`,
       };
     }
   }
@@ -145,6 +181,38 @@ function cycleFrom(start: string, waits: readonly Wait[]): readonly Wait[] | und
   return undefined;
 }
 
+/** The features of a cycle that a search for deadlocks may overlook. */
+function hardPartsOf(cluster: Run, cycle: readonly Wait[]): string[] {
+  const granted = endedIn(cluster).filter(({ kind }) => kind === 'ok');
+  const parts = cycle.flatMap(({ waiter, key, holder }) => {
+    const last = statementsOf(cluster, waiter).at(-1);
+    const began = statementsOf(cluster, waiter).find(({ number }) => number === last?.number);
+    if (began === undefined) return [];
+    const users = granted.filter(({ step }) => step?.key === key);
+    const holders = new Set(
+      users
+        .filter(
+          (one) => one.act.event < began.event && endOf(cluster, one.transaction) > began.event,
+        )
+        .map(({ transaction }) => transaction),
+    );
+    const isUpgrade = holders.delete(waiter);
+    if (!holders.has(holder))
+      return `${holder} got its lock on ${keyText(key)} only after ${waiter} had begun to wait in #${began.event}: take the holders from the locks as they are now.`;
+    if (holders.size > 1)
+      return `${holders.size} transactions shared ${keyText(key)} when ${waiter} began to wait in #${began.event}: follow all holders of a key.`;
+    if (isUpgrade) return 'An upgrade waits for the other readers of its key, so it has edges too.';
+    return began.kind === 'read'
+      ? 'A read waits in this cycle: follow the wait of a read too.'
+      : [];
+  });
+  if (cycle.length > 2)
+    parts.unshift(
+      `This cycle has ${cycle.length} transactions: follow the waits as far as they go.`,
+    );
+  return [...new Set(parts)];
+}
+
 export const missedDeadlock: Explainer<Transactions> = (cluster, { sentence }) => {
   if (!sentence.startsWith('a statement has had no result')) return undefined;
   if (cluster.spec.nodes[DATABASE] !== 'database-locks') return undefined;
@@ -156,7 +224,9 @@ export const missedDeadlock: Explainer<Transactions> = (cluster, { sentence }) =
   );
   return {
     sentence: `This is a deadlock: ${edges.join('; ')}`,
-    advice:
-      'Search for a cycle whenever a statement has to wait, a read too, and abort one transaction of each cycle. Follow all holders of a key, and take them from the locks as they are now: a lock may have gone to another transaction since a wait began.',
+    advice: [
+      ...hardPartsOf(cluster, cycle),
+      'Search for a cycle whenever a statement has to wait, and abort one transaction of each cycle.',
+    ].join(' '),
   };
 };

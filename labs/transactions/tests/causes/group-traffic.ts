@@ -6,7 +6,7 @@ import { groupOf } from '../../given.ts';
 
 const MOST_NAMED = 4;
 
-const ON_LOCKS =
+export const ON_LOCKS =
   'If a key is locked, follow its holder. Prevent deadlocks, for example by locking in a fixed order, and let no late copy take a lock again.';
 
 /** Describes the messages of the last `recentMs`. */

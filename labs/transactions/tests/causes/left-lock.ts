@@ -14,7 +14,7 @@ interface LeftLock {
 }
 
 /** A message of one transaction may carry the list of a key, and so the names of earlier writers. */
-function isAbout({ operations }: Run, message: unknown, id: string): boolean {
+export function isAbout({ operations }: Run, message: unknown, id: string): boolean {
   if (!mentions(message, id)) return false;
   const withoutLists = JSON.stringify(message, (_, value: unknown) =>
     Array.isArray(value) && value.every((one) => typeof one === 'string') ? [] : value,

@@ -1,0 +1,27 @@
+// The record of a mutant does not keep its advice. These reports have to name the cause.
+
+import { loadSubject, runTests } from '@netsplit/harness';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { testsOf } from './edited-reference.ts';
+
+const labDir = join(import.meta.dirname, '../../labs/transactions');
+const checks = new Map();
+
+test.each<[id: string, mutant: string, advice: RegExp]>([
+  ['B5', 'backup-decides-at-once', /may crash right after its decision/],
+  ['B5', 'commits-on-the-backups-announcement', /announcement of a state is no decision/],
+  ['C4', 'one-blocker-only', /transactions shared x .* follow all holders/],
+  ['C4', 'short-read-locks', /takes a shared lock, and r\d keeps it to its end/],
+  ['E6', 'later-steps-not-synced', /Sync to the journal which step is open/],
+  ['F2', 'timestamp-from-the-clock', /A clock may be behind/],
+  ['F5', 'writes-below-a-read', /Each read raises the greatest timestamp/],
+  ['G3', 'locks-in-any-order', /^Begin with G14/],
+  ['G6', 'moves-on-too-early', /only when all shards of the present one have arrived/],
+  ['G23', 'installs-a-handover-twice', /needs the late 'handover' in #\d+/],
+])('the report of %s names the mistake of %s', { timeout: 120_000 }, async (id, mutant, advice) => {
+  const tests = (await testsOf('transactions')).filter((one) => one.id === id);
+  const subject = await loadSubject({ labDir, source: { mutant }, checks });
+  const [result] = await runTests({ tests, subject, runs: 20, twice: false });
+  expect(result?.failure?.advice).toMatch(advice);
+});
