@@ -84,7 +84,7 @@ export async function lateMove(
   to: string,
 ): Promise<void> {
   const advice =
-    'Messages of the first move of a shard arrived during its third move. Put the number of the configuration into each message of a move, and ignore those of an earlier move.';
+    'Messages of the first move of a shard arrived during its third move. Put the number of the configuration into each message of a move, and ignore those of an earlier move. The shard also came back to a group that had it before: that group must use the lists that arrive, not those that it kept.';
   const cluster = store(subject, {
     nodes: groups(1),
     invariants: [isolation('strict-serializable', advice), neverAborted, noFlood],
