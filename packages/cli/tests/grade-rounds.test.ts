@@ -117,6 +117,17 @@ test('the rubric of an earlier round can be edited or replaced', async () => {
   expect(pointsOfBob()).toBe(50);
 });
 
+test('the latest round says that its due date has changed, and keeps the earlier rubric', async () => {
+  const { write, path, report } = twoRounds('next-assignment');
+  write('rubric.json', rubric(20));
+  await report('second');
+  write('rubric.json', rubric(30));
+  expect(await report('second')).not.toContain('due date');
+  write('rubric.json', rubric(30).replace('10-05', '11-05'));
+  expect(await report('second')).toContain('The due date of round second has changed');
+  expect(readFileSync(path('rounds/second/before-1-rubric.json'), 'utf8')).toBe(rubric(30));
+});
+
 test('an earlier round keeps its rules after the later one is deleted', async () => {
   const { grade, report, path, pointsOfBob } = twoRounds('deleted');
   expect(await grade('second', 'forget', '--whole-round')).toMatch(

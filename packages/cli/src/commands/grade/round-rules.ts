@@ -3,6 +3,7 @@
 
 import { existsSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { readText } from '@netsplit/course';
 import { writeWhole } from '@netsplit/course/durable';
 import type { ClassStore, KeptRound, Student } from '@netsplit/grader';
 import type { Context } from '../../command.ts';
@@ -154,11 +155,27 @@ export async function keepRoundRules(
         terminal.aside(
           `Round ${round.round.name} keeps the file that you named. Its earlier ${name} is now ${desk.shown(aside)}`,
         );
+      } else if (name === RUBRIC && hasOtherDueDate(copy, rubric)) {
+        const aside = freeName(copies, name);
+        renameSync(copy, aside);
+        terminal.aside(
+          terminal.asideColours.yellow(
+            `The due date of round ${round.round.name} has changed since its last reports. If the rubric and the times are those of the next assignment, put the old ones back. The earlier rubric is ${desk.shown(aside)}`,
+          ),
+        );
       }
     }
     if (content === undefined) rmSync(copy, { force: true });
     else writeWhole(copy, content);
   }
+}
+
+/** A later due date only raises scores, and reports name only those that fall. */
+function hasOtherDueDate(copy: string, rubric: string | undefined): boolean {
+  const dueAt = (file: string): string | undefined =>
+    /"dueAt"\s*:\s*"([^"]*)"/.exec(readText(file))?.[1];
+  const before = dueAt(copy);
+  return before !== undefined && (rubric === undefined || dueAt(rubric) !== before);
 }
 
 /** The tables of times that an earlier round has put aside. */
