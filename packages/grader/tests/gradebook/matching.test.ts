@@ -278,8 +278,8 @@ describe('a submission of Gradescope', () => {
   });
 
   it('is no namesake of the same account with a number', () => {
-    const [before, after] = [undefined, '9003'].map((sid) => of('Wei Li', sid, 'w@home.example'));
-    expect(whyWaits(before!, after!)).toEqual([]);
+    const both = [undefined, '9003'].map((sid) => of('Wei Li', sid, 'w@home.example'));
+    expect(whyWaits(...both)).toEqual([]);
   });
 
   it('does not wait once a later export lists it under another email', () => {
