@@ -89,9 +89,9 @@ export const partE: readonly LabTest[] = [
       title: 'changes may arrive in every order, and twice',
       reading: FUGUE,
       guide:
-        'Keep an insert or a remove that names an unknown character, and apply it when that character arrives. That may free further changes. Ignore an insert only if you have its id: a later change of its writer may have overtaken it.',
+        'Keep an insert or a remove that names an unknown character, and apply it when that character arrives. Several may wait for one character, and each may free further changes. Ignore an insert only if you have its id: a later change of its writer may have overtaken it.',
     },
-    [edits('e1', 2, 'c'), edits('e1', 0, '', 1)].flatMap((third) =>
+    [edits('e1', 2, 'c'), edits('e1', 0, '', 1), edits('e1', 0, 'c')].flatMap((third) =>
       ORDERS.map((order) => [
         edits('e1', 0, 'a'),
         edits('e1', 1, 'b'),

@@ -54,12 +54,25 @@ async function expectRemovesToCount(cluster: Replicas): Promise<void> {
   );
 }
 
+/** A design may number a delta that changes nothing. */
+async function expectEmptyRemovesToCount(cluster: Replicas): Promise<void> {
+  cluster.inject({ kind: 'link', atMs: 0, from: 'd2', to: 'd1', delayMs: LATE_MS });
+  for (const update of [add('milk'), remove('tea')]) await ask(cluster, 'd1', update);
+  await cluster.runFor(LATE_MS / 3);
+  await restartAndAddJam(cluster);
+  await expectSettled(
+    cluster,
+    ['milk', 'jam'],
+    'd1 added milk, and removed tea, which it did not have. Then it restarted and added jam, while the link from d2 to d1 was slow',
+  );
+}
+
 const numbers = labTest<Crdts>({
   id: 'C24',
   title: 'the number of a received delta or of a remove is not used again after a restart',
   reading: INTERVALS,
   guide:
-    'First make C5 pass. Save your number with the state after every delta, also after a received one. Otherwise a new delta gets an old number, and a late acknowledgement covers it.',
+    'First make C5 pass. Save your number with the state after every delta, also after a received one, or one that changes nothing. Otherwise a new delta gets an old number, and a late acknowledgement covers it.',
   run: async (subject) => {
     const cluster = replicas(subject, { delta: 3 }, []);
     cut(cluster, ['d2', 'd3']);
@@ -72,6 +85,7 @@ const numbers = labTest<Crdts>({
     );
     await expectRelayToGoOn(replicas(subject, { delta: 3 }, []));
     await expectRemovesToCount(replicas(subject, { delta: 2 }, []));
+    await expectEmptyRemovesToCount(replicas(subject, { delta: 2 }, []));
   },
 });
 

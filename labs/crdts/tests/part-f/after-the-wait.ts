@@ -112,6 +112,29 @@ async function expectNewLabel(
   );
 }
 
+/** t2 has the task that the request is about, and lacks only a later write of the label. */
+async function expectEachKindToWait(cluster: Replicas, request: typeof COOK): Promise<void> {
+  await ask(cluster, 't2', plan('call', 8));
+  cluster.partition(['t1'], ['t2'], ['t3']);
+  const after = await labelOf(cluster, 't3', plan('shop', 9));
+  const waiting = cluster.request('t2', { ...request, after });
+  await cluster.runFor(1);
+  const read = cluster.request('t2', READ);
+  await cluster.runFor(3 * GOSSIP_MS);
+  cluster.expect(
+    !waiting.answered,
+    `t2 answered a request to ${request.kind} without the plan of shop, although its label is from an answer that listed shop`,
+    waiting,
+    'Every request waits for all writes of its label, also if the device has the task that it is about.',
+  );
+  cluster.expect(
+    read.answered,
+    `a request to ${request.kind} waits at t2 for its label, and t2 has not answered a later read without a label`,
+    read,
+    'A request that waits holds up no other. Check each request against its own label.',
+  );
+}
+
 /** A run without a crash finds the handler that ends the wait. The rules then judge the log after each restart. */
 async function expectWriteToSurvive(subject: Subject<Crdts>): Promise<void> {
   const calm = replicas(subject, { todo: 3 }, todoRules);
@@ -147,6 +170,12 @@ export const afterTheWait = labTest<Crdts>({
     await expectOwnUndo(replicas(subject, { todo: 3 }, []));
     for (const request of [COOK, READ])
       await expectNewLabel(replicas(subject, { todo: 3 }, todoRules), request);
+    for (const request of [
+      { kind: 'finish', title: 'call' },
+      { kind: 'undo' },
+      plan('call', 7),
+    ] as const)
+      await expectEachKindToWait(replicas(subject, { todo: 3 }, []), request);
     await expectWriteToSurvive(subject);
   },
 });
