@@ -8,6 +8,7 @@ import { Solo } from '../replicas.ts';
 import {
   A,
   amended,
+  B,
   certificate,
   checkpoints,
   forged,
@@ -31,6 +32,24 @@ const FALSE: readonly ViewChange[] = [
   viewChange('s2', 2, [certificate(amended(proposal(1, A, 1), { request: null }))]),
 ];
 
+const OF_S2 = checkpoints(4, 's2');
+const FALSE_STATE = OF_S2.map((one) => amended(one, { state: { ...one.state, last: {} } }));
+const withPrepares = (...last: ReturnType<typeof prepares>) => [
+  { prePrepare: FIRST, prepares: [...prepares(FIRST, 's2', 's2'), ...last] },
+];
+
+/** Each proof begins with enough copies of one message. The messages that bring the other signers are false. */
+const PADDED: readonly ViewChange[] = [
+  viewChange('s2', 2, withPrepares(...prepares(FIRST, 's4').map(forged))),
+  viewChange('s2', 2, withPrepares(...prepares(proposal(1, B), 's4'))),
+  viewChange(
+    's2',
+    2,
+    [],
+    [...FALSE_STATE, ...FALSE_STATE, ...FALSE_STATE, ...checkpoints(4, 's1', 's4')],
+  ),
+];
+
 const loyal = (view: number) => ['s1', 's4'].map((by) => viewChange(by, view));
 
 function expectNewView(primary: Solo): void {
@@ -40,15 +59,33 @@ function expectNewView(primary: Solo): void {
   );
 }
 
+/** s2 is the primary of the views 1 and 5. */
+async function expectNoPaddedNewView(subject: Subject<Pbft>): Promise<void> {
+  const own = viewChange('s2', 5);
+  const backup = await new Solo(subject, 's3').gets(
+    newView(5, [own, own, own, ...loyal(1)]),
+    proposal(1, A, 5),
+  );
+  const vote = backup.sent({ kind: 'prepare' });
+  backup.cluster.expect(
+    vote === undefined,
+    's3 voted in view 5. Its new-view has three copies of the view-change of s2, and those of s1 and s4 are for view 1',
+    vote,
+    'Count only the signers of messages that you have checked. If you check the first 2f + 1 messages, a traitor puts copies of its own there.',
+  );
+}
+
 const noShortcuts = labTest<Pbft>({
   id: 'D33',
   title: 'a message inside a proof gets every check, also in your own name or with a null request',
   reading: VIEW_CHANGES,
   guide:
-    'Check each message inside a view-change like one that comes alone. Ignore an invalid view-change, and go on counting the others.',
+    'Check each message inside a view-change like one that comes alone, and count only the signers of those that you have checked. Ignore an invalid view-change, and go on counting the others.',
   run: async (subject) => {
     // The rules object to a new-view that rests on the false view-change.
-    for (const lie of FALSE) expectNewView(await new Solo(subject, 's3').gets(lie, ...loyal(2)));
+    for (const lie of [...FALSE, ...PADDED])
+      expectNewView(await new Solo(subject, 's3').gets(lie, ...loyal(2)));
+    await expectNoPaddedNewView(subject);
 
     // With seven replicas, 2f backups remain beside s3 and the false signer.
     const ofBackup = {
