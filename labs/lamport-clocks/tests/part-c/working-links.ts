@@ -1,13 +1,17 @@
 // Part C: the links under a contender keep the rules of part B. A program in another language translates them itself.
 
-import { labTest, type Cluster, type Subject } from '@netsplit/harness';
+import { labTest, type Subject } from '@netsplit/harness';
 import type { Mutex } from '../../contract.ts';
 import { contenders, everyoneIsServed } from '../part-c.ts';
+import { expectRetriesUnderTraffic, retriesIn } from './postponed-retries.ts';
 
 /** Many times the pause of the ready-made links before a retry. */
 const RETRIES_MS = 300;
 /** Shorter than that pause. */
 const REQUEST_EVERY_MS = 20;
+const STREAM_MS = 200;
+/** Shorter than the time for which the ready-made links keep an ack back. */
+const STREAM_EVERY_MS = 3;
 
 export const linksKeepTheirRules = labTest<Mutex>({
   id: 'C13',
@@ -17,7 +21,9 @@ export const linksKeepTheirRules = labTest<Mutex>({
     'First make C1 to C6 pass. Leave the messages and timers of the links to LinkedNode. In another language, compare your links with given/links.ts.',
   run: async (subject) => {
     await loseAcknowledgements(subject);
+    await expectRetriesUnderTraffic(subject);
     await loseTheFirstOfMany(subject);
+    await sendWithoutAPause(subject);
   },
 });
 
@@ -41,6 +47,26 @@ async function loseAcknowledgements(subject: Subject<Mutex>): Promise<void> {
   );
 }
 
+/** Nothing is lost, so an acknowledgement that waits for a pause in the stream is the only reason for a late retry. */
+async function sendWithoutAPause(subject: Subject<Mutex>): Promise<void> {
+  const cluster = subject.cluster({
+    nodes: { p1: 'contender', p2: 'contender' },
+    network: { delayMs: 5 },
+  });
+  for (let atMs = 0; atMs < STREAM_MS; atMs += STREAM_EVERY_MS)
+    cluster.request('p1', { kind: 'use', forMs: 1 }, { atMs });
+  await cluster.runFor(STREAM_MS);
+  const retry = retriesIn(cluster).find(
+    ({ message, atMs }) => message.kind === 'data' && message.number === 1 && atMs > STREAM_MS / 2,
+  );
+  cluster.expect(
+    retry === undefined,
+    `p1 made a request every ${STREAM_EVERY_MS} ms, and nothing was lost. After ${Math.round(retry?.atMs ?? 0)} ms ${retry?.node} still repeats its first message, which ${retry?.to} got long ago`,
+    retry,
+    'Do not put the ack off: a timer that each message sets anew never fires while messages keep coming. LinkedNode of given/links.ts sets that timer only if it does not owe an ack already.',
+  );
+}
+
 async function loseTheFirstOfMany(subject: Subject<Mutex>): Promise<void> {
   const cluster = contenders(subject, {
     faults: [
@@ -50,26 +76,5 @@ async function loseTheFirstOfMany(subject: Subject<Mutex>): Promise<void> {
   for (let atMs = 1; atMs < RETRIES_MS; atMs += REQUEST_EVERY_MS)
     cluster.request('p1', { kind: 'use', forMs: 1 }, { atMs });
   await cluster.runFor(RETRIES_MS);
-  const [first] = cluster.sent(({ node, to }) => node === 'p1' && to === 'p2');
-  cluster.expect(
-    first === undefined ||
-      first.atMs >= REQUEST_EVERY_MS ||
-      retriesIn(cluster).some(({ node, to }) => node === 'p1' && to === 'p2'),
-    `the first message of p1 to p2 was lost, and others followed it every ${REQUEST_EVERY_MS} ms. In ${RETRIES_MS} ms p1 has not sent it again`,
-    first,
-    'Do not put the retry off. LinkedNode of given/links.ts sets its timer for a new message only if no other message waits, and for an ack only if that confirms something new.',
-  );
   await everyoneIsServed(cluster, 10_000);
-}
-
-/** The data messages whose number their link has used before. */
-function retriesIn(cluster: Cluster<Mutex>): ReturnType<Cluster<Mutex>['sent']> {
-  const used = new Set<string>();
-  return cluster.sent().filter(({ node, to, message }) => {
-    if (message.kind !== 'data') return false;
-    const key = `${node} ${to} ${message.number}`;
-    const isRetry = used.has(key);
-    used.add(key);
-    return isRetry;
-  });
 }
