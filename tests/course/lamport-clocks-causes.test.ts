@@ -104,7 +104,7 @@ test.each<readonly [id: string, says: string, edits: readonly Edit[]]>([
   ],
   [
     'C2',
-    'a release takes nothing out of what you have heard',
+    'Keep the latest time of each process when its release comes',
     [contender('this.removeFirstOf(from);', 'this.removeFirstOf(from); this.heard.delete(from);')],
   ],
   [

@@ -48,6 +48,9 @@ export const atMostOneInside = invariant<Mutex>(
   },
 );
 
+const BREAK_THE_TIE =
+  'Each of the two took its own request for the first. Of equal times, compare the names: a sort by time alone leaves them in the order of arrival, and there each process has its own first. If your code does that, check the times in the queue. ';
+
 type Entry = OutputAct<Mutex, 'entered'>;
 
 /** Finds which of two processes that are inside broke rule 5, and how. */
@@ -87,7 +90,10 @@ function enteredTooEarly(
       earlier.data.time < later.data.time
         ? `${heard}, which has the time ${earlier.data.time}, and entered for its own, of time ${later.data.time}`
         : `${heard}, and both have the time ${later.data.time}: then the names decide, at each process alike`,
-    advice: longWait(acts, later, earlier.node) + ORDER_OF_THE_QUEUE,
+    advice:
+      longWait(acts, later, earlier.node) +
+      (earlier.data.time === later.data.time ? BREAK_THE_TIE : '') +
+      ORDER_OF_THE_QUEUE,
   };
 }
 
@@ -119,13 +125,23 @@ function latestTimeHeard(
 /** Rule 1 makes a request an event, and a clock moves on between any two events of a process. */
 export const eachRequestHasItsTime = invariant<Mutex>(
   "each of a process's requests has a greater time than the one before it",
-  (report) => {
+  (report, cluster) => {
     const latest = new Map<NodeId, number>();
     return (act) => {
       if (act.kind !== 'output' || act.output !== 'entered') return;
       const before = latest.get(act.node) ?? 0;
       latest.set(act.node, act.data.time);
       if (act.data.time > before) return;
+      const times = requestTimesOf(cluster, act.node);
+      const next = times[times.indexOf(before) + 1] ?? 0;
+      if (act.data.time === before && times.includes(before) && next > before) {
+        report(
+          `${act.node} entered a second time for its request of time ${before}. Its next request has the time ${next}`,
+          act,
+          'When you leave, take the request that was granted out of the queue: your earliest, not your latest. Do so before you look at rule 5 again. If your code does that, output the time of the request that is first in the queue now.',
+        );
+        return;
+      }
       report(
         before === 0
           ? `${act.node} entered for a request of time ${act.data.time}: to make a request is an event, and moves the clock`
@@ -142,6 +158,14 @@ export const eachRequestHasItsTime = invariant<Mutex>(
       "If the process entered twice for one request: when you leave, take the request that was granted out of the queue, which is your earliest. Otherwise, let the clock move on before you give a request its time: to make a request is an event. And a clock never goes back: at a receipt, take the greater of your time and the message's, and add 1.",
   },
 );
+
+/** The times of the requests that a process has sent, in order. */
+function requestTimesOf({ acts, nodes }: Cluster<Mutex>, node: NodeId): readonly number[] {
+  const peer = nodes.find((other) => other !== node) ?? node;
+  return transmitted(acts, node, peer).flatMap(({ payload }) =>
+    payload.kind === 'request' ? [payload.time] : [],
+  );
+}
 
 /** A process stays inside for at least as long as its user asked, and responds only after it has left. */
 export const staysForAsLong = invariant<Mutex>(
@@ -194,16 +218,26 @@ export const staysForAsLong = invariant<Mutex>(
 /** When a process enters and when it leaves, it names the time of the same request. */
 export const leavesForItsRequest = invariant<Mutex>(
   'a process is done with the request for which it entered',
-  (report) => {
+  (report, cluster) => {
     const entered = new Map<NodeId, number>();
     return (act) => {
       if (act.kind !== 'output') return;
       const { time } = act.data;
       if (act.output === 'entered') entered.set(act.node, time);
       else if (entered.get(act.node) !== time) {
-        report(
-          `${act.node} entered for its request of time ${entered.get(act.node)}, and said that it left for one of time ${time}`,
-        );
+        const said = `${act.node} entered for its request of time ${entered.get(act.node)}, and said that it left for one of time ${time}`;
+        if (
+          time > (entered.get(act.node) ?? 0) &&
+          requestTimesOf(cluster, act.node).includes(time)
+        ) {
+          report(
+            `${said}. That is a later request of ${act.node}, which still waits`,
+            act,
+            "Several users of one process may wait, and the earliest is inside. When you leave, take that one, not the latest, and say output('left', { time }) with the time of its request, not with that of the clock.",
+          );
+        } else {
+          report(said);
+        }
       }
     };
   },

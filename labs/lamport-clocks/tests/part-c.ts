@@ -6,6 +6,8 @@ import type { Mutex, Use } from '../contract.ts';
 import { linkTimers } from '../given.ts';
 import { acknowledgementsEnd } from './endless-acknowledgements.ts';
 import { blameEntryInACut } from './causes/entry-in-a-cut.ts';
+import { withFinding } from './causes/finding.ts';
+import { whatLetsItIn } from './causes/further-requests.ts';
 import { USE_THE_LINKS } from './causes/link-misuse.ts';
 import {
   atMostOneInside,
@@ -21,6 +23,8 @@ import { withOutputsExplained } from './causes/output-fields.ts';
 import { waitInTheCut } from './long-cut.ts';
 
 // Part C: mutual exclusion.
+
+type Spec = Partial<Omit<ClusterSpec<Mutex>, 'invariants'>>;
 
 const ORDERING = 'Ordering the Events Totally';
 const THREE = { p1: 'contender', p2: 'contender', p3: 'contender' };
@@ -83,9 +87,9 @@ const aTieIsBroken = labTest<Mutex>({
     'The first in the queue is the first in the total order of part A: by time, and of equal times by ' +
     'process. All three requests have the time 1 here.',
   run: async (subject) => {
-    const cluster = contenders(subject, {});
-    for (const node of ['p3', 'p2', 'p1']) cluster.request(node, { kind: 'use', forMs: 20 });
-    await everyoneIsServed(cluster, 2000);
+    await expectAllServed(subject, {}, 2000, (cluster) => {
+      for (const node of ['p3', 'p2', 'p1']) cluster.request(node, { kind: 'use', forMs: 20 });
+    });
   },
 });
 
@@ -97,18 +101,18 @@ const eachProcessIsHeard = labTest<Mutex>({
     'Rule 5 (ii) says: from every other process. Remember for each how late it is by its latest message; do ' +
     'not count messages.',
   run: async (subject) => {
-    const cluster = contenders(subject, {
+    const slow: Spec = {
       faults: [{ kind: 'link', atMs: 0, from: 'p3', to: 'p1', delayMs: 400, forMs: 200 }],
+    };
+    await expectAllServed(subject, slow, 3000, (cluster) => {
+      for (const node of ['p2', 'p3']) cluster.request(node, { kind: 'use', forMs: 60 });
+      cluster.request('p1', { kind: 'use', forMs: 20 }, { atMs: 15 });
     });
-    for (const node of ['p2', 'p3']) cluster.request(node, { kind: 'use', forMs: 60 });
-    cluster.request('p1', { kind: 'use', forMs: 20 }, { atMs: 15 });
-    await everyoneIsServed(cluster, 3000);
     // p3 gets two acknowledgements, both of p2. It does not know the earlier request of p1.
-    const twice = contenders(subject, {
-      faults: [{ kind: 'cut', atMs: 0, links: [['p1', 'p3']], forMs: 100 }],
+    const cut: Spec = { faults: [{ kind: 'cut', atMs: 0, links: [['p1', 'p3']], forMs: 100 }] };
+    await expectAllServed(subject, cut, 3000, (cluster) => {
+      for (const node of ['p1', 'p3', 'p3']) cluster.request(node, { kind: 'use', forMs: 300 });
     });
-    for (const node of ['p1', 'p3', 'p3']) twice.request(node, { kind: 'use', forMs: 300 });
-    await everyoneIsServed(twice, 3000);
   },
 });
 
@@ -371,10 +375,7 @@ function isInside(
   return history.findLast(({ kind }) => kind === 'output')?.output === 'entered';
 }
 
-export function contenders(
-  subject: Subject<Mutex>,
-  spec: Partial<Omit<ClusterSpec<Mutex>, 'invariants'>>,
-): Cluster<Mutex> {
+export function contenders(subject: Subject<Mutex>, spec: Spec): Cluster<Mutex> {
   return subject.cluster({ nodes: THREE, network: CALM, invariants: REQUIREMENTS, ...spec });
 }
 
@@ -383,6 +384,27 @@ export async function everyoneIsServed(cluster: Cluster<Mutex>, withinMs: number
     withinMs,
     what: 'every request is granted and released',
     cause: () => whyNotServed(cluster),
+  });
+}
+
+/** Like `everyoneIsServed`, for a scene that can be run again: further runs tell the causes of a stall apart. */
+async function expectAllServed(
+  subject: Subject<Mutex>,
+  spec: Spec,
+  withinMs: number,
+  ask: (cluster: Cluster<Mutex>) => void,
+): Promise<void> {
+  const finding = await whatLetsItIn(() => {
+    const trial = subject.cluster({ nodes: THREE, network: CALM, ...spec });
+    ask(trial);
+    return trial;
+  }, withinMs);
+  const cluster = contenders(subject, spec);
+  ask(cluster);
+  await cluster.runUntil(() => cluster.operations.every(({ answered }) => answered), {
+    withinMs,
+    what: 'every request is granted and released',
+    cause: () => withFinding(whyNotServed(cluster), finding),
   });
 }
 

@@ -1,6 +1,14 @@
 import { clusterExploration, clusterProperty, labTest, linkFaults } from '@netsplit/harness';
 import { oneWayCuts, partitions, requests, scene } from '@netsplit/harness';
-import type { Cluster, Invariant, LabTest, Need, Subject } from '@netsplit/harness';
+import type {
+  Cluster,
+  ClusterSpec,
+  Invariant,
+  LabTest,
+  Need,
+  StallCause,
+  Subject,
+} from '@netsplit/harness';
 import { checkCausalOrder, checkFifoOrder } from '@netsplit/checkers';
 import type { NodeId } from '@netsplit/simulator';
 import fc from 'fast-check';
@@ -8,6 +16,8 @@ import type { Broadcast, CausalBroadcast } from '../contract.ts';
 import { linkTimers } from '../given.ts';
 import { broadcastInvariant, expectNothingLost, textsDelivered } from './broadcast.ts';
 import { undeliveredBroadcasts } from './broadcast.ts';
+import { withFinding } from './causes/finding.ts';
+import { whatFreesIt } from './causes/further-broadcast.ts';
 import { ignoredEntry } from './causes/ignored-entry.ts';
 import { USE_THE_LINKS } from './causes/link-misuse.ts';
 import { ownNotDelivered, whyHeldBack, wrongVector } from './causes/not-delivered.ts';
@@ -15,6 +25,8 @@ import { vectorClocks } from './part-d/clocks.ts';
 import { withOutputsExplained } from './causes/output-fields.ts';
 
 // Part D: vector clocks (part-d-clocks.ts), and causal broadcast.
+
+type Spec = Pick<ClusterSpec<CausalBroadcast>, 'nodes' | 'faults'>;
 
 export const CAUSAL_BROADCAST = { work: 'birman-1991', section: 'the CBCAST protocol' };
 const CALM = { delayMs: 5 };
@@ -38,16 +50,15 @@ const anAnswerWaitsForItsQuestion = labTest<CausalBroadcast>({
     'The vector of a broadcast counts what its sender had delivered before, and the broadcast itself. A receiver that has delivered less ' +
     `of another process holds it back, and looks again after each delivery. ${USE_THE_LINKS}`,
   run: async (subject) => {
-    const cluster = subject.cluster({
-      nodes: { p1: 'causal', p2: 'causal', p3: 'causal' },
-      network: CALM,
-      invariants: [causalOrder],
+    const spec: Spec = {
+      nodes: CAUSAL_THREE,
       faults: [{ kind: 'link', atMs: 0, from: 'p1', to: 'p3', delayMs: 300, forMs: 250 }],
+    };
+    const cluster = await expectAllFreed(subject, spec, (run) => {
+      run.request('p1', broadcast('question'));
+      run.request('p2', broadcast('answer'), { atMs: 20 });
+      run.request('p2', broadcast('one more thing'), { atMs: 30 });
     });
-    cluster.request('p1', broadcast('question'));
-    cluster.request('p2', broadcast('answer'), { atMs: 20 });
-    cluster.request('p2', broadcast('one more thing'), { atMs: 30 });
-    await everythingIsDelivered(cluster, 2000);
     expectNothingLost(cluster);
     await expectAChainIsFreed(subject);
     for (const slow of ['p1', 'p2']) await expectBothQuestionsFirst(subject, slow);
@@ -59,15 +70,14 @@ async function expectBothQuestionsFirst(
   subject: Subject<CausalBroadcast>,
   slow: NodeId,
 ): Promise<void> {
-  const cluster = subject.cluster({
+  const spec: Spec = {
     nodes: { ...CAUSAL_THREE, p4: 'causal' },
-    network: CALM,
-    invariants: [causalOrder],
     faults: [{ kind: 'cut', atMs: 0, links: [[slow, 'p4']], forMs: 60 }],
+  };
+  await expectAllFreed(subject, spec, (cluster) => {
+    for (const node of ['p1', 'p2']) cluster.request(node, broadcast(`question of ${node}`));
+    cluster.request('p3', broadcast('answer'), { atMs: 20 });
   });
-  for (const node of ['p1', 'p2']) cluster.request(node, broadcast(`question of ${node}`));
-  cluster.request('p3', broadcast('answer'), { atMs: 20 });
-  await everythingIsDelivered(cluster, 2000);
 }
 
 /**
@@ -76,21 +86,36 @@ async function expectBothQuestionsFirst(
  */
 async function expectAChainIsFreed(subject: Subject<CausalBroadcast>): Promise<void> {
   const chain = ['p4', 'p3', 'p2', 'p1'];
-  const cluster = subject.cluster({
+  const spec: Spec = {
     nodes: { p1: 'causal', p2: 'causal', p3: 'causal', p4: 'causal', p5: 'causal' },
-    network: CALM,
-    invariants: [causalOrder],
     faults: chain.map((from, at) => ({
       kind: 'cut',
       atMs: 0,
       links: [[from, 'p5']],
       forMs: 300 - 80 * at,
     })),
+  };
+  await expectAllFreed(subject, spec, (cluster) => {
+    for (const [at, node] of chain.entries()) {
+      cluster.request(node, broadcast(at === 0 ? 'question' : `answer ${at}`), { atMs: 20 * at });
+    }
   });
-  for (const [at, node] of chain.entries()) {
-    cluster.request(node, broadcast(at === 0 ? 'question' : `answer ${at}`), { atMs: 20 * at });
-  }
-  await everythingIsDelivered(cluster, 2000);
+}
+
+/** Expects that every broadcast of a scene is delivered. A further run tells the causes of a stall apart. */
+async function expectAllFreed(
+  subject: Subject<CausalBroadcast>,
+  spec: Spec,
+  ask: (cluster: Cluster<CausalBroadcast>) => void,
+): Promise<Cluster<CausalBroadcast>> {
+  const withinMs = 2000;
+  const trial = subject.cluster({ ...spec, network: CALM });
+  ask(trial);
+  const finding = await whatFreesIt(trial, withinMs);
+  const cluster = subject.cluster({ ...spec, network: CALM, invariants: [causalOrder] });
+  ask(cluster);
+  await everythingIsDelivered(cluster, withinMs, finding);
+  return cluster;
 }
 
 const nobodyWaitsForWhatIsNoCause = labTest<CausalBroadcast>({
@@ -282,11 +307,12 @@ function broadcast(text: string): Broadcast {
 export async function everythingIsDelivered(
   cluster: Cluster<CausalBroadcast>,
   withinMs: number,
+  finding?: Omit<StallCause<CausalBroadcast>, 'at'>,
 ): Promise<void> {
   await cluster.runUntil(() => undeliveredBroadcasts(cluster) === 0, {
     withinMs,
     what: 'every process delivers every broadcast',
-    cause: () => whyHeldBack(cluster),
+    cause: () => withFinding(whyHeldBack(cluster), finding),
   });
 }
 

@@ -20,10 +20,14 @@ export function ignoredEntry(
     const timer = cluster.acts.some((act) => act.kind === 'timer' && act.event === event)
       ? 'The delivery came from a timer, and no timeout may free a broadcast. '
       : '';
+    const missing =
+      had(ahead) === 0
+        ? `${node} may have no entry for ${ahead} yet, and a comparison with undefined is always false: write (delivered[name] ?? 0). `
+        : '';
     return {
       sentence: `Its vector is right: it counts ${vector[ahead]} of the broadcasts of ${ahead}, and ${node} had delivered ${had(ahead)}`,
       at: delivery,
-      advice: `${timer}The receiver has to hold the broadcast back for the entry of ${ahead}. Compare each entry of the message's vector with your own, as numbers; a missing entry is 0. Only the sender's entry may be greater, by 1. Raise your own entry only when you deliver: do not merge a vector when it arrives.`,
+      advice: `${timer}The receiver has to hold the broadcast back for the entry of ${ahead}. ${missing}Compare each entry of the message's vector with your own, as numbers: all of them have to fit, not just one. Only the sender's entry may be greater, by 1. Raise your own entry only when you deliver: do not merge a vector when it arrives.`,
     };
   }
   return undefined;

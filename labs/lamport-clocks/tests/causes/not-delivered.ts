@@ -102,10 +102,13 @@ function wrongEntry(
   return undefined;
 }
 
+interface HeldBack extends StallCause<CausalBroadcast> {
+  /** The broadcast that had to wait at `node`, and is due now. */
+  readonly cameTooEarly?: { readonly node: NodeId; readonly from: NodeId; readonly number: number };
+}
+
 /** Finds a broadcast whose vector counts what is no cause of it, or one that waits although its causes are delivered. */
-export function whyHeldBack(
-  cluster: Cluster<CausalBroadcast>,
-): StallCause<CausalBroadcast> | undefined {
+export function whyHeldBack(cluster: Cluster<CausalBroadcast>): HeldBack | undefined {
   const plain = linksBypassed(cluster) ?? ownNotDelivered(cluster);
   if (plain !== undefined) return plain;
   const { acts, nodes } = cluster;
@@ -145,17 +148,28 @@ export function whyHeldBack(
     return {
       sentence: `${sentence}. The broadcast came too early, and is due since #${lastCause.event}`,
       at: lastCause,
+      cameTooEarly: { node, from, number: due.number },
       advice:
         'Keep a broadcast that comes too early: several of one sender may wait. Take out only the one that you deliver: two senders may use the same number. Each delivery may free any broadcast that waits, also one that you have just passed over. Go through all of them again and again, until a whole pass delivers nothing. Keep the sender with each, and use that sender in the rule, not the sender of the latest message.',
     };
   }
   const before = acts.filter(({ event }) => event < act.event);
   const had = Object.fromEntries(nodes.map((one) => [one, deliveries(before, node, one)]));
+  const wasDue = `${sentence}. The broadcast was due when it came: its vector is ${vectorText(payload.vector, nodes)}, and ${node} had delivered ${vectorText(had, nodes)}`;
+  const older = held.find((one) => one.node === node && one.act.event < act.event);
+  if (older !== undefined) {
+    return {
+      sentence: `${wasDue}. '${older.payload.text}' had come before it, and was waiting`,
+      at: act,
+      advice:
+        "Look at every waiting broadcast, not only at the oldest: a later one may be the cause that the oldest waits for. If your code does that, try your rule on these two vectors: the sender's entry has to be 1 more than what you have delivered, and each other entry may be equal or smaller. A missing entry is 0.",
+    };
+  }
   return {
-    sentence: `${sentence}. The broadcast was due when it came: its vector is ${vectorText(payload.vector, nodes)}, and ${node} had delivered ${vectorText(had, nodes)}`,
+    sentence: wasDue,
     at: act,
     advice:
-      "In onDelivery, deliver each broadcast that is due. Try your rule on these two vectors: the sender's entry has to be 1 more than what you have delivered, and each other entry may be equal or smaller. A missing entry is 0. Look at every waiting broadcast, not only at the oldest.",
+      "In onDelivery, deliver each broadcast that is due. Try your rule on these two vectors: the sender's entry has to be 1 more than what you have delivered, and each other entry may be equal or smaller. A missing entry is 0. If the rule holds, see whether your own vector counts each delivery, also that of your own broadcast.",
   };
 }
 

@@ -8,16 +8,24 @@ import { keepsAcknowledgements, permissionMissing } from './kept-acknowledgement
 import { linksBypassed } from './link-misuse.ts';
 import { requestsOf } from '../mutual-exclusion.ts';
 import { handedOver, transmitted, type Carried } from './payloads.ts';
+import { linkStopped } from './stopped-link.ts';
 import { timeWentBack } from './went-back.ts';
 
-type Cause = StallCause<Mutex> | undefined;
+/** `mayEnter` is the process that waits although the messages let it in. */
+type Cause = (StallCause<Mutex> & { readonly mayEnter?: NodeId }) | undefined;
 
 const LEAVE =
   "Rule 3: set a timer when you enter. It fires in onAlarm: there say output('left', { time }), tell the others, and answer the user.";
 
 /** Finds the first step that is missing: a leaving, an answer, a word of another process, or an entry. */
 export function whyNotServed(cluster: Cluster<Mutex>): Cause {
-  return linksBypassed(cluster) ?? notLeft(cluster) ?? notAnswered(cluster) ?? notEntered(cluster);
+  return (
+    linksBypassed(cluster) ??
+    notLeft(cluster) ??
+    notAnswered(cluster) ??
+    linkStopped(cluster) ??
+    notEntered(cluster)
+  );
 }
 
 function notLeft(cluster: Cluster<Mutex>): Cause {
@@ -114,6 +122,7 @@ function notEntered(cluster: Cluster<Mutex>): Cause {
     return {
       sentence: `${waits}. No waiting request has a smaller time, and ${node} has heard something later from every other process. It left for its previous request at #${left.event}, and has not entered since`,
       at: left,
+      mayEnter: node,
       advice:
         'When you leave, note that you are no longer inside, and take only the request that was granted out of the queue. Keep what you have heard from the others: it counts for your next request too. Then look at rule 5 again: the next request may be your own, and no message will come to remind you.',
     };
@@ -133,6 +142,7 @@ function notEntered(cluster: Cluster<Mutex>): Cause {
   return {
     sentence: `${mayEnter}. ${left.node} was the last to leave${release === undefined ? '' : `, and ${node} got its release at #${release.act.event}`}`,
     at,
+    mayEnter: node,
     advice:
       'Look at what is first in its queue. Rule 4: a release takes out the earliest request of its sender, and no other. Find that by the name: a release carries the time of its own sending, not that of the request. Then look at rule 5, after a release too. If the first request is its own, see whether the process still takes itself to be inside, and whether rule 5 (ii) compares times as numbers. And a release takes nothing out of what you have heard.',
   };

@@ -37,6 +37,7 @@ export function whyWrongChannel(
       ofAnotherChannel(cluster, channel, was) ??
       neverReceived(cluster, channel, was) ??
       outsideItsTime(cluster, channel, was) ??
+      addedTwice(cluster, channel, was) ??
       inAnotherSnapshot(cluster, channel, was) ??
       afterAnotherMarker(cluster, channel, was) ??
       besideAnotherSnapshot(cluster, channel, was));
@@ -140,9 +141,14 @@ function outsideItsTime(
 /** Finds a missing amount that the branch has recorded on the same channel for another snapshot. */
 function inAnotherSnapshot(
   cluster: Cluster<Bank>,
-  { node, data: { snapshot, from, amounts } }: Channel,
+  channel: Channel,
   was: readonly number[],
 ): Why | undefined {
+  const {
+    node,
+    event,
+    data: { snapshot, from, amounts },
+  } = channel;
   const missing = was.find((amount) => !amounts.includes(amount));
   if (missing === undefined) return undefined;
   const other = cluster
@@ -156,9 +162,57 @@ function inAnotherSnapshot(
         act.data.amounts.includes(missing),
     );
   if (other === undefined) return undefined;
+  const did = `. ${node} did record ${missing} for the snapshot '${other.data.snapshot}'`;
+  const closes = `A marker closes the channel for its own snapshot only, and leaves the lists of the others alone: ${BY_BOTH}`;
+  const goThrough =
+    'One amount may belong to several snapshots. Go through all of them, and add it to each in which that channel is still open';
+  const marker = markersAt(cluster, node).find(
+    (one) => one.from === from && one.snapshot === other.data.snapshot && one.event < event,
+  );
+  const after = receiptsOn(cluster, channel).find(
+    ({ event: at, data: { amount } }) =>
+      at > (marker?.event ?? Infinity) && was.includes(amount) && !amounts.includes(amount),
+  );
+  if (after !== undefined) {
+    return {
+      sentence: `${did}. The marker of that snapshot came on this channel at #${marker?.event}, and the ${after.data.amount} that came after it is missing too`,
+      advice: `${closes} If your code does that, look at the receipt. ${goThrough}: do not stop at one in which it is closed.`,
+    };
+  }
+  const isOlder = (recordOf(cluster, other)?.event ?? 0) < (recordOf(cluster, channel)?.event ?? 0);
+  const mistake = isOlder
+    ? 'do not stop at the first that is open.'
+    : 'not only to the latest. A new snapshot leaves the lists of the earlier ones open.';
   return {
-    sentence: `. ${node} did record ${missing} for the snapshot '${other.data.snapshot}'`,
-    advice: `One amount may belong to several snapshots. Go through all of them, and add it to each in which that channel is still open: do not stop at the first that is open, or closed. A marker closes the channel for its own snapshot only: ${BY_BOTH}`,
+    sentence: `${did}, which began ${isOlder ? 'earlier' : 'later'} at ${node}`,
+    advice: `${goThrough}: ${mistake}${marker === undefined ? '' : ` If your code does that, look at #${marker.event}. ${closes}`}`,
+  };
+}
+
+/** Finds an amount that the list has more often than it came in, at a branch that knows of several snapshots. */
+function addedTwice(
+  cluster: Cluster<Bank>,
+  channel: Channel,
+  was: readonly number[],
+): Why | undefined {
+  const { node, data } = channel;
+  const receipts = receiptsOn(cluster, channel);
+  const came = receipts.map((receipt) => receipt.data.amount);
+  const count = (list: readonly number[], amount: number): number =>
+    list.filter((one) => one === amount).length;
+  const receipt = receipts.find(
+    ({ data: { amount } }) =>
+      was.includes(amount) && count(data.amounts, amount) > count(came, amount),
+  );
+  if (receipt === undefined) return undefined;
+  const known = cluster
+    .outputs('recorded')
+    .filter((act) => act.node === node && act.event < receipt.event);
+  if (known.length < 2) return undefined;
+  return {
+    sentence: `. The list has ${receipt.data.amount} more often than it came in. ${node} got it at #${receipt.event}, when it had recorded itself for ${known.length} snapshots`,
+    advice:
+      'The snapshots seem to share one list, so that each of them adds the amount to it. Make a new array for each channel of each snapshot: a copy of a Map or of an object still has the same arrays in it.',
   };
 }
 
