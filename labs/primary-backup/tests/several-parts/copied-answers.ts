@@ -12,12 +12,17 @@ import { cutOff, type Service } from '../service.ts';
 /** More than 100, a likely size of a piece. */
 const CLIENTS = 103;
 
-/** s1 serves alone, and x holds 'a'. `writer` appends to it and misses the answer, c1 restores the value, and `writer` repeats its append at s2. */
+/** This client writes before all others. */
+const EARLY = `c${CLIENTS + 1}`;
+
+/** s1 serves alone, and x holds 'a'. `writer` appends to it and misses the answer, c1 restores the value, and `writer` repeats its append at s2. The clients in `absent` stay cut off as long as `writer`, and `checkAbsent` runs when they are back. */
 async function repeatAfterACopy(
   pair: Pair,
   cluster: Service,
   writer: NodeId,
   situation: string,
+  absent: readonly NodeId[] = [],
+  checkAbsent?: () => Promise<void>,
 ): Promise<void> {
   await done(cluster, writer, get('x'));
   cluster.cutOneWay('s1', writer);
@@ -27,7 +32,7 @@ async function repeatAfterACopy(
   if ((await done(cluster, 'c1', get('x'))) !== 'ab') return;
   await done(cluster, 'c1', put('x', 'a'));
   cluster.heal();
-  cutOff(cluster, writer);
+  cutOff(cluster, writer, ...absent);
   await join(pair, cluster, 's1', 's2');
   await done(cluster, 'c1', get('x'), ': s2 had time to copy the state');
   await cluster.runFor(2 * PING_EVERY_MS);
@@ -35,6 +40,7 @@ async function repeatAfterACopy(
   await cluster.runFor(PING_EVERY_MS);
   cluster.heal();
   await answerTo(cluster, write, ': its first answer was lost, and s2 has taken over');
+  await checkAbsent?.();
   const why = `c1 wrote it after it had read the append of ${writer}. Then s2 copied ${situation}, and took over. ${writer} had missed its answer, and repeated the append`;
   await expectValue(cluster, 'c1', 'x', 'a', why);
 }
@@ -48,13 +54,32 @@ async function copyEqualValues(pair: Pair, subject: Subject<PrimaryBackup>): Pro
 }
 
 async function copyManyAnswers(pair: Pair, subject: Subject<PrimaryBackup>): Promise<void> {
-  const cluster = await pair.begin(subject, CLIENTS, MANY_EVENTS);
+  const cluster = await pair.begin(subject, CLIENTS + 1, MANY_EVENTS);
+  // A copy may lack the oldest answers or the newest. So the first client misses an answer, and so does the last.
+  await done(cluster, EARLY, get('x'));
+  cluster.cutOneWay('s1', EARLY);
+  const early = cluster.request(EARLY, append('x', 'e'));
+  await cluster.runFor(2 * PING_EVERY_MS);
+  cutOff(cluster, EARLY);
+  const isPerformed = (await done(cluster, 'c1', get('x'))) === 'e';
+  // A write that has not taken effect must not do so in the middle of the next scene.
+  if (!isPerformed) return;
   for (let at = 1; at < CLIENTS; at++) await done(cluster, `c${at}`, put('x', 'a'));
   await repeatAfterACopy(
     pair,
     cluster,
     `c${CLIENTS}`,
-    `a state with one key and ${CLIENTS} clients`,
+    `a state with one key and ${CLIENTS + 1} clients`,
+    [EARLY],
+    async () => {
+      const result = await answerTo(cluster, early, ': its answer was lost, and s2 has taken over');
+      cluster.expect(
+        result === 'e',
+        `${EARLY} appended e to the empty x, and is told that x holds '${result}'. It missed the first answer, and ${CLIENTS} other clients wrote. Then s2 copied the state, took over, and got the append again`,
+        early,
+        'A copy has the last answer to every client, also to one that has been quiet for long. Any of them may still repeat its command.',
+      );
+    },
   );
 }
 
