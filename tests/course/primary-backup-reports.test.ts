@@ -370,7 +370,8 @@ test(
 );
 
 test.each([
-  ['A5', 'the-backup-acknowledges', /s1 cannot have acknowledged view 2/],
+  ['A5', 'the-backup-acknowledges', /s1 cannot have acknowledged view 2.*Compare the sender/],
+  ['A5', 'any-ping-acknowledges', /s1 has never heard of any view/],
   ['B10', 'forwards-without-an-order', /word \d+ of that value/],
   ['B17', 'forwards-without-an-order', /second arrived at #\d+, and the first only at #\d+/],
   ['B20', 'waits-for-a-backup-that-is-gone', /finishes the commands that waited/],
@@ -378,10 +379,14 @@ test.each([
   ['B43', 'a-late-ping-undoes-the-acknowledgement', /sent before the view with s2/],
   ['B49', 'the-empty-key-is-not-copied', /reads '' from ''.*the empty text is a key/],
   ['B54', 'knows-three-servers', /how c1 chooses a server/],
+  ['C11', 'a-replaced-tail-reads', /still answers after \d+ ms.*does not check a lease/],
+  ['C11', 'a-new-chain-is-a-lease', /The news of a chain gives no lease/],
   ['C12', 'repeats-only-the-first-of-sent', /its whole list Sent/],
   ['C22', 'a-busy-head-does-not-ping', /s1 was up, and had sent it nothing/],
   ['C26', 'a-timer-ends-the-lease', /between two ticks/],
   ['D11', 'register-client-takes-the-newest-request', /push goes with shift/],
+  ['D13', 'takes-the-first-value', /wrote back each time.*never by the order of arrival/],
+  ['D13', 'writes-a-value-back-once', /without writing back, though s1 and s2/],
 ])('%s leads to the cause of the mutant %s', async (id, mutant, said) => {
   const labDir = join(import.meta.dirname, '../../labs/primary-backup');
   const subject = await loadSubject({ labDir, source: { mutant } });
