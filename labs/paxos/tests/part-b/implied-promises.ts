@@ -8,6 +8,7 @@ import { append, logCluster } from '../log-cluster.ts';
 import { proposeA } from '../several-parts/interrupted-saves.ts';
 import { lawsWith } from '../steering.ts';
 import { promiseInAnotherRole } from './former-roles.ts';
+import { lead, propose } from './hand-steps.ts';
 
 const B = append('x', 'b');
 
@@ -50,6 +51,27 @@ function ownPromise(subject: Subject<ReplicatedLog>): void {
   takeOver(hand, 'r3', 'r2');
 }
 
+function promiseOfALaterTry(subject: Subject<ReplicatedLog>): void {
+  const invariants = lawsWith(
+    'In this scene the first ballot of r2 fails, and r3 leads. Then r2 leads with a later ballot, and restarts. A request of r3 arrives, and r2 has to refuse it. A candidate saves its own promise for each ballot that it begins, not only for the first.',
+  );
+  const hand = new ByHand(logCluster(subject, { clients: 2, invariants, isByHand: true }));
+  hand.wakeUntilSent('r2');
+  hand.deliverFirst('r2', 'r3', Infinity);
+  hand.wakeUntilSent('r3');
+  hand.lose('r3', 'r2');
+  hand.roundTrip('r3', 'r1');
+  propose(hand, 'c1', 'r3', 'a');
+  lead(hand, 'r2', 'r1');
+  propose(hand, 'c2', 'r2', 'b');
+  // b is chosen, and no replica knows.
+  hand.deliverFirst('r2', 'r1', Infinity);
+  hand.restart('r2');
+  hand.roundTrip('r3', 'r2');
+  hand.lose('r1', 'r2');
+  takeOver(hand, 'r1', 'r2');
+}
+
 function promiseOfAVote(subject: Subject<ReplicatedLog>): void {
   const hand = withAnOldLeader(
     subject,
@@ -75,6 +97,7 @@ export const impliedPromises: LabTest = labTest<ReplicatedLog>({
   run: async (subject) => {
     await expectAnAnswer(logCluster(subject));
     ownPromise(subject);
+    promiseOfALaterTry(subject);
     promiseOfAVote(subject);
     promiseInAnotherRole(subject);
   },
