@@ -16,7 +16,7 @@ test.each<[id: string, mutant: string, advice: RegExp]>([
   ['E6', 'later-steps-not-synced', /Sync to the journal which step is open/],
   ['F2', 'timestamp-from-the-clock', /A clock may be behind/],
   ['F5', 'writes-below-a-read', /Each read raises the greatest timestamp/],
-  ['G3', 'locks-in-any-order', /^Begin with G14/],
+  ['G4', 'only-the-first-server-repeats', /^Begin with G29/],
   ['G6', 'moves-on-too-early', /only when all shards of the present one have arrived/],
   ['G23', 'installs-a-handover-twice', /needs the late 'handover' in #\d+/],
 ])('the report of %s names the mistake of %s', { timeout: 120_000 }, async (id, mutant, advice) => {

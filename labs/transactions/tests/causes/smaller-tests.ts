@@ -7,9 +7,11 @@ import { adviceOnWalk } from './late-copy.ts';
 
 type Arguments = Parameters<LabTest['run']>;
 
+/** The harness explains a stall without advice from its events. It may find a handler that never acts, which says more. */
 function isGeneral({ violation: { kind, advice } }: LabFailure): boolean {
   if (kind !== 'stalled' && kind !== 'invariant') return false;
-  return advice === undefined || advice === rule.advice || advice.endsWith(ON_LOCKS);
+  if (advice === undefined) return kind === 'invariant';
+  return advice === rule.advice || advice.endsWith(ON_LOCKS);
 }
 
 async function adviceOfFirstFailure(
