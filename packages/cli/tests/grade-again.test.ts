@@ -202,7 +202,10 @@ test('a report names the new group as the cause of a fallen score', async () => 
   write('roster.csv', roster('red'));
   const said = await report();
   expect(said).toMatch(/cem: .*not one of their present group, "red"/);
-  expect(said).toContain('The group of cem has changed during this round');
+  expect(said).toContain('roster.csv has moved cem to other groups');
+  write('roster.csv', roster('blue'));
+  await report();
+  expect(await report()).not.toContain('other groups');
 });
 
 test('a report does not warn of a group that only has a new name', async () => {
@@ -210,5 +213,5 @@ test('a report does not warn of a group that only has a new name', async () => {
   const { write, report } = resultsWith('renamed', { 'roster.csv': roster('blue') });
   await report();
   write('roster.csv', roster('green'));
-  expect(await report()).not.toContain('has changed');
+  expect(await report()).not.toContain('other groups');
 });

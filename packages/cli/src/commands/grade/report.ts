@@ -143,7 +143,6 @@ export async function writeRoundReports(
     capWarnings,
     changesSinceReports,
     earlierNameWarnings,
-    groupChangeWarnings,
     intakeWarning,
     rememberRoster,
     reusedIdWarnings,
@@ -175,7 +174,6 @@ export async function writeRoundReports(
     ? []
     : [
         ...earlierNameWarnings(named),
-        ...groupChangeWarnings(options.laterRound === undefined ? (rules.roster ?? []) : [], seen),
         ...reusedIdWarnings(named, seen, await store.decisions(round)),
       ];
   for (const warning of [...capWarnings(named), ...ofNames])

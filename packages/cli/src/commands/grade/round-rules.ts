@@ -73,6 +73,11 @@ export async function sayRoundRules(
   const files = ruleFiles(options, desk.cwd);
   const read = usual.filter((option) => files[option] !== undefined);
   if (laterRound === undefined) {
+    const regrouped = await withNewPartners(rules.roster ?? [], store, round);
+    if (regrouped.length > 0)
+      warn(
+        `roster.csv has moved ${fewIds(regrouped)} to other groups, and the scores of round ${name} follow. If those groups are for the next assignment, put the old ones back until its round has begun.`,
+      );
     if (existsSync(join(copies, RUBRIC))) return;
     const before = (await store.rounds()).findLast(({ id }) => id < round.id);
     if (before === undefined) return;
@@ -106,6 +111,24 @@ export async function sayRoundRules(
     warn(
       `The extensions and late days in roster.csv count in round ${name}, too. If they are for another assignment, name this one's roster with --roster.`,
     );
+}
+
+/** The students who have left their group since the round last read the roster. A group that only has a new name keeps its members. */
+async function withNewPartners(
+  roster: readonly Student[],
+  store: ClassStore,
+  round: KeptRound,
+): Promise<readonly Student[]> {
+  const { groupsOfRound } = await import('@netsplit/grader');
+  const before = (await groupsOfRound(store, round))(roster);
+  return roster.filter(({ group }, at) => {
+    const earlier = before[at]?.group;
+    if (earlier === undefined || earlier === group) return false;
+    const isPartner = (one: Student): boolean => group !== undefined && one.group === group;
+    return roster.some(
+      (one, other) => other !== at && isPartner(one) !== (before[other]?.group === earlier),
+    );
+  });
 }
 
 /** For a command that writes the reports by the way: warns that it also applies changes of the rules. */
