@@ -1,7 +1,7 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import type { PlatformStudent } from '../../src/class/records.ts';
 import { attribute } from '../../src/gradebook/attribution.ts';
 import { earlierNameWarnings } from '../../src/gradebook/earlier-names.ts';
@@ -277,6 +277,16 @@ describe('a submission of Gradescope', () => {
     expect(whyWaits(of('Ada Byron', '9001', 'byron@home.example'))).toEqual([]);
   });
 
+  it('is matched by its number on a roster without names', () => {
+    const one = of('Wei Li', '9003', 'wei@home.example');
+    expect(attribute([one], [{ id: '9003', name: '9003' }]).unclaimed).toEqual([]);
+  });
+
+  it('is matched if its number and its email are those of two partners', () => {
+    const team = roster.map((student) => ({ ...student, group: 'red' }));
+    expect(attribute([of('Jim Gray', '9001', 'jim@u.example')], team).unclaimed).toEqual([]);
+  });
+
   it('is no namesake of the same account with a number', () => {
     const both = [undefined, '9003'].map((sid) => of('Wei Li', sid, 'w@home.example'));
     expect(whyWaits(...both)).toEqual([]);
@@ -316,4 +326,15 @@ describe('a submission of Gradescope', () => {
     const one = of('Wei Li', '9030', 'w@u.example');
     expect(attribute([ada, one], now, seen).parties[2]?.handIns).toEqual([one]);
   });
+});
+
+it('whose.csv suggests a student whom the roster lists with the last name first', () => {
+  const dir = mkdtempSync(join(tmpdir(), 'netsplit-perhaps-'));
+  onTestFinished(() => rmSync(dir, { recursive: true }));
+  const made = book({
+    roster: [{ id: 'll', name: 'Lamport, Leslie' }],
+    handIns: [handIn('Lesly Lamport')],
+  });
+  writeWhose(join(dir, 'whose.csv'), made, []);
+  expect(readFileSync(join(dir, 'whose.csv'), 'utf8')).toContain(',,ll,');
 });

@@ -83,6 +83,23 @@ describe('follow-up.csv names a student', () => {
     expect(whyOf(graded({ handIns, decisions }))).toBe('');
   });
 
+  test('whose hand-in Gradescope has taken back, only if that can change the score', () => {
+    const at = (handedInAt: string, submission: string, takenBack?: 'for-older' | 'not-theirs') =>
+      handIn('alee7', { submission, handedInAt, path: handedInAt, takenBack });
+    const [older, newer] = ['2026-10-29T10:00:00.000Z', IN_TIME];
+    const replaced = [at(older, 'wrong'), at(newer, 'right', 'for-older')];
+    expect(whyOf(graded({ handIns: replaced }))).toContain('has an older one');
+    expect(whyOf(graded({ handIns: replaced, rubric: { counts: 'best' } }))).toBe('');
+    const sameCode = [at(older, 'right'), at(newer, 'right', 'not-theirs')];
+    expect(whyOf(graded({ handIns: sameCode }))).toBe('');
+  });
+
+  test('whose group has other code under more names than it has members', () => {
+    const roster = [ANN, { id: 'bo', name: 'Bo' }].map((one) => ({ ...one, group: 'red' }));
+    const handIns = [own, handIn('bo', { submission: 'wrong' }), handIn('red')];
+    expect(whyOf(graded({ roster, handIns }))).toContain('different code under 3 names');
+  });
+
   test('who gets a later file by an old line of whose.csv', () => {
     const first = handIn('raft', { submission: 'wrong', belongsTo: '901' });
     const why = (who?: { email: string }) => {
@@ -162,5 +179,22 @@ al@uni.example,"Submitted for grading - Extension granted until: Friday, 6 Novem
       { ...own, attempt: 2, handedInAt: LATE },
     ];
     expect(whyOf(graded({ handIns }))).toContain('hand-in 1 has the same code, and would earn 6');
+  });
+});
+
+describe('a student reads', () => {
+  const textsOf = (one: Gradebook) => one.students[0]?.lines.map(({ text }) => text).join('\n');
+  const late = [handIn('alee7', { submission: 'right', handedInAt: LATE })];
+
+  test('that no hand-in counts, and not that no test passes', () => {
+    const closed = graded({ handIns: late, rubric: { ...rubric, closesAfterDays: 0 } });
+    expect(textsOf(closed)).toContain('Part A: no hand-in counts');
+  });
+
+  test('that no late day is left', () => {
+    const days = { kind: 'days', allowance: 0, percentADayBeyond: 10 } as const;
+    expect(textsOf(graded({ handIns: late, rubric: { ...rubric, late: days } }))).toContain(
+      'no late day is left',
+    );
   });
 });

@@ -184,3 +184,17 @@ it('counts the tests of a large lab in the table of a class, instead of drawing 
   expect(page.includes('class="row-marks"')).toBe(false);
   expect(page).toMatch(/1\s+of\s+100/);
 });
+
+it('the table of hand-ins has the points that each earned, also after an override', () => {
+  const all = book({
+    handIns: [
+      handIn('ada', { submission: 'old' }),
+      handIn('ada', { submission: 'new', attempt: 2 }),
+    ],
+    verdicts: [...verdicts('old', ['A1']), ...verdicts('new', ['A1', 'A2'])],
+    decisions: [decision(1, { kind: 'override', student: 'ada', data: { points: 6 } })],
+  });
+  const [page = ''] = all.students.map((ada) => studentPage(ada, all));
+  const table = page.slice(page.indexOf('Points without overrides'));
+  expect(table.match(/(?<=<td class="number">)\d+/g)).toEqual(['5', '4']);
+});
