@@ -176,12 +176,13 @@ function cellsOf({ cells }: Row, columns: readonly (Column | undefined)[]): Cell
 
 /** Why a line of an export is no student of the class; '' if that needs no note. */
 function whyNoStudent(cells: Cells): string | undefined {
-  const { role, id = '', email, canvasId } = cells;
+  const { role, id = '', login = '', email, canvasId } = cells;
   const name = nameOf(cells) ?? '';
   if (/^points possible$/i.test(name) && canvasId === undefined) return '';
   if (/^student, test$/i.test(name) && id === '' && email === undefined) {
     return 'it is the test student of Canvas';
   }
+  if (/_previewuser$/i.test(login)) return 'it is a preview user of Blackboard';
   if (role !== undefined && STAFF.test(role) && !/student/i.test(role)) {
     return `${name || email || id} is ${role}`;
   }

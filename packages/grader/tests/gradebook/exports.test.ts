@@ -31,6 +31,16 @@ describe('the roster that a platform exports', () => {
     ]);
   });
 
+  it('Blackboard: without the preview user of a teacher', () => {
+    const { students, notes } = read(
+      'Last Name,First Name,Username,Student ID,Last Access,Availability',
+      'Noether,Emmy,emmy,,2026-10-01 10:00:00,Yes',
+      'Klein_PreviewUser,Felix,felix_previewuser,,2026-10-01 10:00:00,Yes',
+    );
+    expect(students.map(({ id }) => id)).toEqual(['emmy']);
+    expect(notes).toContain('roster.csv: line 3 is left out: it is a preview user of Blackboard');
+  });
+
   it('Canvas, with a column for each name', () => {
     const { students } = read(
       'LastName,FirstName,ID,SIS Login ID,Section',
