@@ -138,11 +138,10 @@ function partsOf(
     const own = tests.filter((test) => test.part === part);
     const cap = rubric?.parts[part]?.cap ?? Infinity;
     const earned = Math.min(cap, sumOf(own.map((test) => test.earned)));
-    const worth = sumOf(own.filter(({ isExtra }) => !isExtra).map((test) => test.points));
     const title = titles?.parts[part];
     return html`<li>
       <h3>Part ${part}</h3>
-      <p><b>${pointsText(earned)}</b> of ${pointsText(worth)}</p>
+      <p><b>${pointsText(earned)}</b> of ${worthOfPart(own)}</p>
       ${title === undefined ? undefined : html`<p class="title">${title}</p>`}
       <ul class="marks" aria-label="Tests of part ${part}">
         ${own.map((test) => html`<li>${chip(test, isLinked)}</li>`)}
@@ -228,6 +227,15 @@ function failuresOf(
     isBlank ? 'Tests that were not run' : 'What did not pass',
     missed.map((test) => failureCard(test, detailsOf(test))),
   );
+}
+
+function worthOfPart(tests: readonly ReportedTest[]): string {
+  const regular = sumOf(tests.map((test) => (test.isExtra ? 0 : test.points)));
+  const extra = sumOf(tests.map((test) => (test.isExtra ? test.points : 0)));
+  if (extra === 0) return pointsText(regular);
+  return regular === 0
+    ? `${pointsText(extra)}, as extra credit`
+    : `${pointsText(regular)}, and up to ${pointsText(extra)} as extra credit`;
 }
 
 function failureCard(test: ReportedTest, details: Markup | undefined): Markup {

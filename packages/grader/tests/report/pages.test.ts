@@ -69,6 +69,20 @@ describe('a page', () => {
 });
 
 describe('the report for a student', () => {
+  it('says how much extra credit a part can earn', () => {
+    const all = book({
+      handIns: [handIn('ada', { submission: 'h' })],
+      verdicts: verdicts('h', ['B1']),
+      rubric: {
+        parts: { B: { points: 9, extraCredit: true } },
+        tests: { A1: { extraCredit: true } },
+      },
+    });
+    const page = all.students.map((grade) => studentPage(grade, all)).join('');
+    expect(page).toContain('<b>6</b> of 9, as extra credit');
+    expect(page).toContain('<b>2</b> of 1, and up to 1 as extra credit');
+  });
+
   it('shows failures with their place, points, and overrides with their author', () => {
     const page = student();
     expect(page).toContain('B2 what B2 asks');
