@@ -1,11 +1,11 @@
-// Part B: a new leader finds a command that has taken effect already, that a majority names, or that has a close rival.
+// Part B: a new leader finds a command that has taken effect already, that a majority names, that has a close rival, or that waits behind a hole.
 
 import { labTest, type LabTest } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { ReplicatedLog } from '../../contract.ts';
-import { HEARTBEAT_MS } from '../../given.ts';
+import { HEARTBEAT_MS, ROUND_TRIP_MS } from '../../given.ts';
 import { ByHand, expectAnAnswer } from '../by-hand.ts';
-import { logCluster } from '../log-cluster.ts';
+import { append, get, logCluster } from '../log-cluster.ts';
 import { ALONE_MS, lawsWith } from '../steering.ts';
 import { lead, propose } from './hand-steps.ts';
 
@@ -46,25 +46,28 @@ const olderCopy = testByHand(
     id: 'B93',
     title: 'a replica that skips an old copy still knows the last command of its client',
     guide:
-      'In this scene a and b of c1 take effect. Then r1 finds a copy of a in a later slot, and gets a late request for b. A copy that you skip changes nothing: the last number and result of its client stay those of b.',
+      'In this scene two commands of c1 take effect, and the second is b. Then r1 finds a copy of the first in a later slot, and gets a late request for b. Skip that copy, also if it is a get: the last number and result of its client stay those of b.',
   },
   3,
   (begin) => {
-    const hand = begin();
-    lead(hand, 'r1', 'r2', 'r3');
-    propose(hand, 'c2', 'r1', 'c');
-    propose(hand, 'c3', 'r1', 'd');
-    propose(hand, 'c1', 'r1', 'a');
-    replace(hand, 'r2', ['r3'], 'r1');
-    hand.deliverFirst('c1', 'r2', ALL);
-    beat(hand, 'r2', 'r3');
-    hand.deliverFirst('r2', 'c1', ALL);
-    propose(hand, 'c1', 'r2', 'b');
-    hand.roundTrip('r2', 'r3');
-    replace(hand, 'r1', ['r3'], 'r2');
-    beat(hand, 'r1', 'r3');
-    hand.deliverFirst('c1', 'r1', ALL);
-    beat(hand, 'r1', 'r3');
+    for (const first of [append('x', 'a'), get('x')]) {
+      const hand = begin();
+      lead(hand, 'r1', 'r2', 'r3');
+      propose(hand, 'c2', 'r1', 'c');
+      propose(hand, 'c3', 'r1', 'd');
+      hand.askThrough('c1', 'r1', first);
+      hand.wake('r1', ROUND_TRIP_MS);
+      replace(hand, 'r2', ['r3'], 'r1');
+      hand.deliverFirst('c1', 'r2', ALL);
+      beat(hand, 'r2', 'r3');
+      hand.deliverFirst('r2', 'c1', ALL);
+      propose(hand, 'c1', 'r2', 'b');
+      hand.roundTrip('r2', 'r3');
+      replace(hand, 'r1', ['r3'], 'r2');
+      beat(hand, 'r1', 'r3');
+      hand.deliverFirst('c1', 'r1', ALL);
+      beat(hand, 'r1', 'r3');
+    }
   },
 );
 
@@ -150,9 +153,44 @@ const closeBallots = testByHand(
   },
 );
 
+const behindAHole = testByHand(
+  {
+    id: 'B98',
+    title: 'a command that is chosen behind a hole keeps its slot when the leader changes',
+    guide:
+      'In this scene r1 gets b chosen with r2, while the slot before it is open. Then r1 or r3 leads without r2, so only r1 knows b. A promise also names the slots that its replica knows to be chosen and has not applied, after a restart too. A new leader puts new commands behind all of them.',
+  },
+  3,
+  (begin) => {
+    for (const restarts of [false, true]) {
+      for (const [candidate, voter] of [
+        ['r3', 'r1'],
+        ['r1', 'r3'],
+      ] as const) {
+        const hand = begin();
+        lead(hand, 'r1', 'r2', 'r3');
+        propose(hand, 'c1', 'r1', 'a');
+        hand.lose('r1', 'r2');
+        propose(hand, 'c2', 'r1', 'b');
+        // A later message may repeat a.
+        hand.deliverFirst('r1', 'r2', 1);
+        hand.deliverFirst('r2', 'r1', ALL);
+        hand.lose('r1', 'r3');
+        if (restarts) hand.restart('r1');
+        // This ballot ends the lead of r1, and r3 does not get its answer.
+        if (candidate === 'r1') replace(hand, 'r3', [], 'r1');
+        replace(hand, candidate, [voter], 'r2');
+        propose(hand, 'c3', candidate, 'c');
+        beat(hand, candidate, voter);
+      }
+    }
+  },
+);
+
 export const foundCommands: readonly LabTest[] = [
   olderCopy,
   appliedCommand,
   namedByAMajority,
   closeBallots,
+  behindAHole,
 ];
