@@ -17,7 +17,7 @@ export const firstLease = labTest<PrimaryBackup>({
   title: 'on a fast network, the first lease of a tail is over when the next chain begins',
   reading: { work: 'lampson-1996', section: 'leases' },
   guide:
-    'A lease ends DEAD_AFTER_MS after the tail sent a ping that the master has answered. No other message of the master makes it longer. At each read, compare this.now() with that end: a lease may end between two ticks of a timer.',
+    'A lease ends DEAD_AFTER_MS after the tail sent a ping that the master has answered. No other message of the master makes it longer. At each read, also of a key without a value, compare this.now() with that end: a lease may end between two ticks of a timer.',
   run: async (subject) => {
     const cluster = subject.cluster({
       nodes: {

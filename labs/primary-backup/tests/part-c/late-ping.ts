@@ -43,8 +43,9 @@ const lives = labTest<PrimaryBackup>({
   title: 'a server that restarts loses its place, and a late ping does not cost it the new one',
   reading: { work: 'vanrenesse-schneider-2004', section: '3.2, Coping with Server Failures' },
   guide:
-    'The master must not take a ping of an earlier life for another restart. Name each life by the time of its start, and ignore the pings of earlier ones.',
+    'A server that has restarted needs a new place behind the tail, also if the next chain has the same names. It keeps that place when a ping of its earlier life arrives late.',
   run: async (subject) => {
+    for (const server of ['s1', 's2', 's3']) await restartBetweenPings(subject, server);
     const cluster = await chainOf(subject, { servers: 2, clients: 1, invariants });
     await done(cluster, 'c1', put('x', 'a'));
     const [atMs, forMs] = [cluster.nowMs, 2 * PING_EVERY_MS];
@@ -60,11 +61,10 @@ const lives = labTest<PrimaryBackup>({
       'a',
       `s2 restarted long before s1 crashed, and then ${MASTER} got pings from before that restart`,
     );
-    for (const server of ['s1', 's2', 's3']) await restartBetweenPings(subject, server);
   },
 });
 
-/** The guide of the test is about late pings, and the scenes with three servers have none. */
+/** In the scenes with three servers, the step that has no answer says more than the guide. */
 function stuckAfterRestart(cluster: Service, { kind, advice }: Violation): Finding | undefined {
   if (kind !== 'stalled' || advice !== undefined || !cluster.nodes.includes('s3')) return undefined;
   const step = firstUnanswered(cluster)?.advice;
