@@ -94,7 +94,7 @@ export const partG: readonly LabTest[] = [
     title: 'five clients with conflicting transactions all finish, and are serializable',
     reading,
     guide:
-      'If all transactions wait, two of them each hold a lock that the other needs. Lock the shards in one fixed order, or abort the younger transaction and try it again.',
+      'If all transactions wait, two of them may each hold a lock that the other needs: lock the shards in one fixed order, or abort the younger transaction and try it again. Or a transaction that has ended still holds a lock: a repeated request must not take it again.',
     run: (subject) => busy(store(subject, { nodes: groups(3, 5) }), 14),
   }),
   labTest<Transactions>({
