@@ -1,5 +1,6 @@
 import type { RoundTest } from '../class/records.ts';
 import type { StudentGrade } from './student-grade.ts';
+import { isOfOtherVariant } from './other-variant.ts';
 import { points, sumOf } from './points.ts';
 import type { Rubric } from './rubric.ts';
 import type { PartWorth } from './worth.ts';
@@ -37,7 +38,7 @@ export interface Statistics {
   readonly submissions: number;
   /** Students whose score is not final. */
   readonly waiting: number;
-  /** Scores of students who handed in; undefined if there are none. */
+  /** Scores of students who handed in for this variant; undefined if there are none. */
   readonly scores:
     | {
         readonly mean: number;
@@ -66,7 +67,7 @@ export function statisticsOf(
   { outOf }: Rubric,
 ): Statistics {
   const handedIn = grades.filter(({ attempt }) => attempt !== undefined);
-  const scores = handedIn.map((grade) => grade.points);
+  const scores = handedIn.filter((grade) => !isOfOtherVariant(grade)).map((grade) => grade.points);
   const submissions = onePerGroup(handedIn);
   const full = outOf ?? sumOf(worth.map((part) => part.points));
   const byTest = submissions.map(

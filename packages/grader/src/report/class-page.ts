@@ -1,5 +1,6 @@
 import { type Gradebook, worthOfRound } from '../gradebook/gradebook.ts';
 import type { StudentGrade } from '../gradebook/student-grade.ts';
+import { isOfOtherVariant } from '../gradebook/other-variant.ts';
 import { pointsText } from '../gradebook/points.ts';
 import { shareFailed, type TestStatistics } from '../gradebook/statistics.ts';
 import { distribution } from './distribution.ts';
@@ -211,6 +212,7 @@ function studentRow(grade: StudentGrade, parts: readonly string[], columns: Colu
     whyUnrun(grade) === undefined ? '' : 'could not be run',
     comments.length === 0 ? '' : 'commented',
   ].filter((text) => text !== '');
+  const score = isOfOtherVariant(grade) ? 'no score' : pointsText(points);
   const days = attempt?.lateness.days ?? 0;
   const none = grade.attempts.length === 0 ? 'no' : 'too late';
   return html`<tr data-section="${student.section ?? ''}">
@@ -219,7 +221,7 @@ function studentRow(grade: StudentGrade, parts: readonly string[], columns: Colu
     </th>
     ${sections.length === 0 ? undefined : html`<td>${student.section ?? ''}</td>`}
     ${hasGroups ? html`<td>${student.group ?? ''}</td>` : undefined}
-    <td class="number points" data-value="${points}"><b>${pointsText(points)}</b></td>
+    <td class="number points" data-value="${points}"><b>${score}</b></td>
     ${parts.map((part) => partCell(grade, part))}
     <td class="number" data-value="${days}">${days === 0 ? '' : `${days} d`}</td>
     <td data-value="${attempt?.handIn.handedInAt ?? ''}">

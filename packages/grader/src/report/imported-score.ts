@@ -1,6 +1,6 @@
+import { isOfOtherVariant } from '../gradebook/other-variant.ts';
 import type { Rubric } from '../gradebook/rubric.ts';
 import type { StudentGrade } from '../gradebook/student-grade.ts';
-import { isVariantProblem } from '../intake/variant.ts';
 
 /**
  * Why a student gets no score in another system; undefined for a score that is final. The student is left out of import files: an
@@ -16,7 +16,5 @@ export function whyNoScore(
   if (grade.attempts.length === 0 && nothingHandedIn === 'blank' && !isDecided) {
     return 'handed in nothing';
   }
-  // The staff may have taken the wrong course.
-  const problem = grade.attempt?.handIn.problem;
-  return isVariantProblem(problem) && !isDecided ? problem : undefined;
+  return isOfOtherVariant(grade) ? grade.attempt?.handIn.problem : undefined;
 }

@@ -1,5 +1,7 @@
 import type { Gradebook } from '../gradebook/gradebook.ts';
+import { PLAIN_RUBRIC } from '../gradebook/rubric.ts';
 import type { StudentGrade } from '../gradebook/student-grade.ts';
+import { whyNoScore } from './imported-score.ts';
 import { reportedTests } from './reported-test.ts';
 
 /** A gradebook as JSON, one student in each line. For the staff. */
@@ -8,7 +10,10 @@ export function jsonLines(book: Gradebook): string {
 }
 
 /** A student’s grade as data, for the staff. */
-export function gradeRecord(grade: StudentGrade, { round }: Pick<Gradebook, 'round'>): object {
+export function gradeRecord(
+  grade: StudentGrade,
+  { round, rubric }: Pick<Gradebook, 'round'> & Partial<Pick<Gradebook, 'rubric'>>,
+): object {
   const { student, partners, attempt, attempts } = grade;
   return {
     netsplitGrade: 1,
@@ -19,6 +24,7 @@ export function gradeRecord(grade: StudentGrade, { round }: Pick<Gradebook, 'rou
     points: grade.points,
     worth: grade.worth,
     waiting: grade.waiting,
+    whyNoScore: whyNoScore(grade, rubric ?? PLAIN_RUBRIC) ?? null,
     lateDaysUsed: grade.lateDaysUsed,
     unsafe: grade.isUnsafe,
     submission: attempt?.handIn.submission ?? null,

@@ -1,6 +1,7 @@
 import type { Gradebook } from '../gradebook/gradebook.ts';
 import { dueFor } from '../gradebook/lateness.ts';
 import type { StudentGrade } from '../gradebook/student-grade.ts';
+import { isOfOtherVariant } from '../gradebook/other-variant.ts';
 import { pointsText, sumOf } from '../gradebook/points.ts';
 import type { Rubric } from '../gradebook/rubric.ts';
 import type { Line } from '../gradebook/score.ts';
@@ -68,15 +69,16 @@ function hero(grade: StudentGrade, rubric: Rubric | undefined): Markup {
   const others = partners.map((partner) => html`, ${named(partner.name)}`);
   const share = worth === 0 ? 0 : points / worth;
   const percent = worth === 0 ? undefined : html`<span>${Math.round(share * 100)}%</span>`;
+  const score = isOfOtherVariant(grade)
+    ? html`No score yet`
+    : html`<b>${pointsText(points)}</b> of ${pointsText(worth)} points
+        ${percent}${waiting > 0 ? html`<em>not final</em>` : undefined}`;
   return html`<div class="hero">
     <div>
       <h1>${named(student.name)}${others}</h1>
       <p class="quiet">${handedIn(grade, rubric)}</p>
     </div>
-    <p class="score">
-      <b>${pointsText(points)}</b> of ${pointsText(worth)} points
-      ${percent}${waiting > 0 ? html`<em>not final</em>` : undefined}
-    </p>
+    <p class="score">${score}</p>
     ${bar(share, 'good')}
   </div>`;
 }
@@ -101,20 +103,23 @@ function handedIn(
 }
 
 function warnings(
-  { isUnsafe }: StudentGrade,
+  grade: StudentGrade,
   unrun: string | undefined,
   { lab }: Gradebook['round'],
 ): Markup {
+  const next = isOfOtherVariant(grade)
+    ? 'Ask your instructor: the staff may have graded with the wrong copy of the course.'
+    : nextStep(lab);
   return html`${
     unrun === undefined
       ? undefined
       : html`<div class="notice" role="note">
           <h2>Your code could not be run</h2>
           <pre tabindex="0">${unrun}</pre>
-          <p>${nextStep(lab)}</p>
+          <p>${next}</p>
         </div>`
   }${
-    isUnsafe
+    grade.isUnsafe
       ? html`<div class="notice" role="note">
           <p>Graded without the jail: this result proves nothing.</p>
         </div>`

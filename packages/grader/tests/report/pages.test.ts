@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { variantProblem } from '../../src/intake/variant.ts';
 import { classPage } from '../../src/report/class-page.ts';
+import { gradeRecord } from '../../src/report/json-lines.ts';
 import { html } from '../../src/report/page/markup.ts';
 import { studentPage } from '../../src/report/student-page.ts';
 import { book, decision, handIn, round, verdict, verdicts, VISIBLE } from '../gradebook/a-class.ts';
@@ -46,6 +48,22 @@ const student = (isExam = false): string => {
 };
 
 const count = (text: string, part: string): number => text.split(part).length - 1;
+
+it('a hand-in for another variant is no 0 in the statistics, the pages or the data', () => {
+  const problem = variantProblem({ handout: { variant: 'spring' } }, 'autumn');
+  const all = book({
+    handIns: [handIn('ada', { submission: '', problem }), handIn('bob', { submission: 'h' })],
+    verdicts: verdicts('h'),
+  });
+  const [ada, bob] = all.students;
+  if (ada === undefined || bob === undefined) throw new Error('a student is missing');
+  expect(all.statistics).toMatchObject({ handedIn: 2, scores: { least: 6 } });
+  expect(classPage(all)).not.toContain('<b>0</b>');
+  expect(studentPage(ada, all)).toContain('No score yet');
+  expect(studentPage(ada, all)).not.toContain('Correct it');
+  expect(gradeRecord(ada, all)).toMatchObject({ whyNoScore: problem });
+  expect(gradeRecord(bob, all)).toMatchObject({ whyNoScore: null });
+});
 
 describe('a page', () => {
   it('escapes every text', () => {
