@@ -57,6 +57,25 @@ test('compares with a past term, equally from its folder or its fingerprints', a
   expect(await notes()).toContain('earlier version');
 });
 
+test('reads the fingerprints in a folder, and names a folder that has nothing to compare', async () => {
+  const similar = (...args: readonly string[]) => typed({ dir }, 'grade', 'similar', ...args);
+  await similar('last-year', ...LAB, '--keep', 'terms/2025.jsonl');
+  expect((await similar('class', ...LAB, '--past', 'terms')).stdout).toContain('zoe (last-year)');
+  mkdirSync(join(dir, 'no-terms'));
+  expect((await similar('class', ...LAB, '--past', 'no-terms')).stderr).toContain(
+    'no-terms has no submission and no fingerprints of first-contact',
+  );
+});
+
+test('--keep replaces the fingerprints of the same class, and not those of another', async () => {
+  const keep = (folder: string) =>
+    typed({ dir }, 'grade', 'similar', folder, ...LAB, '--keep', 'once.jsonl');
+  await keep('last-year');
+  expect(await keep('last-year')).toMatchObject({ exitCode: 0 });
+  expect((await keep('class')).trouble?.message).toContain('other students');
+  expect(readFileSync(join(dir, 'once.jsonl'), 'utf8')).toContain('zoe');
+});
+
 test('names a past term that cannot be compared', async () => {
   writeFileSync(join(dir, 'notes.txt'), 'hello\n');
   const past = async (...args: readonly string[]): Promise<string | undefined> =>

@@ -17,6 +17,7 @@ import { ExitCode } from '../../exit-code.ts';
 import { InputError, UsageError } from '../../errors.ts';
 import { writeResult } from '../../workspace/write-result.ts';
 import { rosterFor } from './gradebook.ts';
+import { expectReplaceable, fingerprintsIn, fingerprintsOf } from './past-terms.ts';
 import { type PublicCode, publicCodeOf } from './public-code.ts';
 
 interface SimilarityOptions {
@@ -39,7 +40,7 @@ export function defineSimilar(grade: Command, context: Context, finish: Finish):
     .option('--roster <file>', 'the students and their teams: members of a team are not paired')
     .option(
       '--past <path...>',
-      'past terms: folders or archives of submissions, or files that --keep made',
+      'past terms: archives of submissions, files that --keep made, or folders of either',
     )
     .option(
       '--least <percent>',
@@ -92,6 +93,8 @@ async function similar(
     );
   }
   const submissions = await collected.folders(folders.map(inCwd), undefined, roster);
+  if (options.keep !== undefined)
+    await expectReplaceable(inCwd(options.keep), lab.name, submissions);
   const past: Compared[] = [];
   for (const path of options.past ?? [])
     past.push(...(await collected.past(inCwd(path), (note) => terminal.aside(note))));
@@ -140,16 +143,16 @@ class Collected {
 
   async past(path: string, onNote: (note: string) => void): Promise<readonly Compared[]> {
     if (!existsSync(path)) throw new InputError(`There is no ${path}.`);
-    if (statSync(path).isDirectory() || /\.(zip|tar|tgz|tar\.gz)$/i.test(path)) {
-      return this.folders([path], basename(path));
-    }
-    const { FingerprintsUnreadable, readFingerprints } = await import('@netsplit/grader');
-    try {
-      return readFingerprints(path, this.#lab.name, onNote);
-    } catch (error) {
-      if (error instanceof FingerprintsUnreadable) throw new InputError(error.message);
-      throw error;
-    }
+    const { name } = this.#lab;
+    const isFolder = statSync(path).isDirectory();
+    if (!isFolder && !/\.(zip|tar|tgz|tar\.gz)$/i.test(path))
+      return fingerprintsOf(path, name, onNote);
+    const found = [
+      ...(await this.folders([path], basename(path))),
+      ...(isFolder ? await fingerprintsIn(path, name, onNote) : []),
+    ];
+    if (found.length === 0) onNote(`${path} has no submission and no fingerprints of ${name}.`);
+    return found;
   }
 
   /** @param pastTerm undefined for this class */
