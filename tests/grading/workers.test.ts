@@ -117,6 +117,13 @@ describe.skipIf(!canServe)('several workers at one PostgreSQL', () => {
     expect(code).toBeGreaterThan(1);
   });
 
+  test('a report into another folder says that the rubric and the roster are not there', async () => {
+    const report = async (out: string) =>
+      (await runHere(['grade', 'report', '--out', out, '--database', server.url], desk)).output;
+    expect(await report('mistyped')).toContain('has no roster.csv and no rubric.json');
+    expect(await report('shared')).not.toContain('has no roster.csv');
+  });
+
   test('a student can be forgotten while an intake is unfinished, and a report is refused', async () => {
     const database = await openServer(server.url);
     await database.query(

@@ -24,6 +24,15 @@ test('a file that only one side has, and that nothing imports, makes no other te
   expect(await dryRun()).toContain('other tests');
 });
 
+test('--dry-run names a program in a language that the round would not accept', async () => {
+  const lab = new LoneLab();
+  lab.write('class/ada/node.py', 'print()');
+  const dryRun = async (...more: string[]) =>
+    (await typed(lab, 'grade', 'class', '--lab', '.', '--dry-run', ...more)).stdout;
+  expect(await dryRun()).toMatch(/ada: .* Python.* --languages python/);
+  expect(await dryRun('--languages', 'python')).not.toContain('--languages');
+});
+
 describe.each([
   ['submission.json', 'src', { netsplitSubmission: 1, lab: 'first-contact', labHash: 'a' }],
   ['netsplit-handout.json', 'labs/first-contact/src', { netsplitHandout: 1, staff: false }],

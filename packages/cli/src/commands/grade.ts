@@ -31,7 +31,10 @@ export function define(command: Command, context: Context, finish: Finish): void
   command
     .argument('[submissions...]', 'a platform’s download, archives, or folders')
     .option('--lab <lab>', 'the lab: its name, or its folder')
-    .option('--out <folder>', 'folder that keeps the class and its results (default: results)')
+    .option(
+      '--out <folder>',
+      'folder that keeps the class and its results (with --database, the default is results)',
+    )
     .option(
       '--one <submission>',
       'grade one submission and keep nothing: a zip, a tar, or a folder',

@@ -33,7 +33,7 @@ export function define(command: Command, context: Context, finish: Finish): void
     .option('--variant <term>', 'vary the labs for this term: other names, ties, seeds, behaviour')
     .option(
       '--secret-file <file>',
-      'secret that variants are derived from (default: .netsplit/variant-secret, made if missing)',
+      'an existing secret that variants are derived from (default: one that is made and kept in .netsplit/variant-secret)',
     )
     .option('--force', 'replace an existing handout')
     .addHelpText(
@@ -179,7 +179,11 @@ function secretOf(
       `Made a secret for your variants: ${desk.shown(file)}. Keep it: without it you cannot make this or an earlier variant again.`,
     );
   }
-  if (!existsSync(file)) throw new InputError(`There is no ${named}.`);
+  if (!existsSync(file))
+    throw new InputError(
+      `There is no file ${named}.`,
+      'Without --secret-file, Netsplit makes a secret.',
+    );
   const secret = readFileSync(file);
   if (secret.length >= LEAST_SECRET) return secret;
   throw new InputError(

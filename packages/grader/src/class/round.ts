@@ -50,7 +50,7 @@ export class AnotherRound extends Error {
   constructor(name: string, differences: readonly string[]) {
     super(`The round ${name} began with other options: ${differences.join('; ')}.`);
     const afterUpdate = differences.includes(CHANGED)
-      ? '\nIf an update changed the lab, get its earlier version with git worktree add ../earlier <commit>, and add --lab ../earlier/labs/<lab>'
+      ? '\nIf the round was graded in the staff’s copy of a handout, run the command there.\nIf an update changed the lab, get its earlier version with git worktree add ../earlier <commit>, and add --lab ../earlier/labs/<lab>'
       : '';
     this.hint = `A whole round is graded with the same tests and seeds. Use its first options again, or begin another round: --round <name>${afterUpdate}`;
   }

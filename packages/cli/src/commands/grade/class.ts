@@ -31,6 +31,13 @@ import { asInLastReports, sayOldAnonymous, saySummary, writeRoundReports } from 
 import { expectSameRound, lastRoundIn, noteLatestRound, noteRound } from './results-folder.ts';
 import { isOfCourse } from './round-lab.ts';
 import { withNotedRules, withRoundRules } from './round-rules.ts';
+import {
+  type Replaced,
+  replacedAsData,
+  replacedVerdicts,
+  sayReplaced,
+} from './replaced-verdicts.ts';
+import { warnOfUnfinishedRounds } from './unfinished.ts';
 import { sayWaitingFiles } from './hand-in-tables.ts';
 
 export interface ClassOptions extends PlaceOptions, RulesOptions {
@@ -127,6 +134,7 @@ export async function gradeTheClass(
     // Progress names students; these handed in before this command began.
     progress.remember(handIns);
     const began = performance.now();
+    const before = await store.verdicts(round);
     const graded = await grader.gradeClass({
       store,
       round,
@@ -140,6 +148,8 @@ export async function gradeTheClass(
       onEvent: (event) => progress.show(event),
     });
     terminal.clearStatus();
+    const replaced = replacedVerdicts(before, await store.verdicts(round));
+    sayReplaced(replaced, handIns, terminal);
     const verdicts = await grader.writeResults(store, round, out);
     // Ctrl-C also ends the processes that compile modules on loading, so an interrupted grading writes no
     // reports.
@@ -156,6 +166,7 @@ export async function gradeTheClass(
       await sayFilesOfLeft(book, store, round, context);
       sayWaitingFiles(received, rules, context);
       sayOldAnonymous(rules, context);
+      if (options.resume === true) await warnOfUnfinishedRounds(store, round, { out }, context);
     }
     const { head, entries } = await grader.checkAudit(store.database);
     return report(
@@ -164,6 +175,7 @@ export async function gradeTheClass(
         failed,
         graded,
         verdicts,
+        replaced,
         out,
         ms: performance.now() - began,
         head,
@@ -324,6 +336,8 @@ interface Ended {
   readonly failed: Readonly<Record<string, number>>;
   readonly graded: GradedClass;
   readonly verdicts: readonly StudentVerdict[];
+  /** The verdicts that a stopped regrade had still to replace. */
+  readonly replaced: readonly Replaced[];
   readonly out: string;
   readonly ms: number;
   readonly head: string;
@@ -374,6 +388,7 @@ function report(ended: Ended, place: PlaceOptions, context: Context): ExitCode {
     graded: progress.finished,
     refused: refused.map(({ student, attempt, problem }) => ({ student, attempt, problem })),
     errors,
+    differences: replacedAsData(ended.replaced),
     verdicts: join(out, 'verdicts.jsonl'),
     audit: { entries, head },
     ms: Math.round(ms),

@@ -1,4 +1,5 @@
 import type { RoundOptions } from '@netsplit/grader';
+import { type Language, LANGUAGES } from '@netsplit/languages/language';
 import type { Context } from '../../command.ts';
 import { ExitCode } from '../../exit-code.ts';
 import { readRules, type RulesOptions } from './gradebook.ts';
@@ -19,6 +20,7 @@ export async function dryRun(
     attribute,
     examineJail,
     findClass,
+    languageOfSubmission,
     otherTestsCheck,
     passedOverWarning,
     takeInHandIn,
@@ -58,7 +60,8 @@ export async function dryRun(
     const why = unclaimed.get(path);
     const name = owners.get(path) ?? student;
     if (why !== undefined) terminal.say(yellow(`${desk.shown(path)} has no student: ${why}.`));
-    const doubt = passedOverWarning(submission?.passedOver);
+    const language = submission && languageOfSubmission(submission);
+    const doubt = refusedLanguage(language, wanted) ?? passedOverWarning(submission?.passedOver);
     if (submission === undefined) terminal.say(yellow(`${name}: ${problem}`));
     else if (doubt !== undefined) terminal.say(yellow(`${name}: ${desk.shown(path)}; ${doubt}`));
     else if (why === undefined) terminal.say(`${name}: ${desk.shown(path)}`);
@@ -106,4 +109,12 @@ export async function dryRun(
     canJail: failing.length === 0,
   });
   return ExitCode.ok;
+}
+
+function refusedLanguage(
+  language: Language | undefined,
+  { languages = [] }: RoundOptions,
+): string | undefined {
+  if (language === undefined || languages.includes(language)) return undefined;
+  return `a program in ${LANGUAGES[language].title} gets 0 points, unless its round begins with --languages ${language}`;
 }

@@ -3,19 +3,20 @@ import { resolve } from 'node:path';
 import { workTitles } from '@netsplit/course';
 import type { ClassStore, HandIn, KeptRound, StudentGrade, Verdict } from '@netsplit/grader';
 import type { Command } from 'commander';
-import { shellWord } from '@netsplit/harness/shell-word';
 import { type Context, examples, type Finish } from '../../command.ts';
 import { ExitCode } from '../../exit-code.ts';
 import { InputError, UsageError } from '../../errors.ts';
 import { gradebookFor, readRules, type RulesOptions } from './gradebook.ts';
 import { expectJail } from './jail.ts';
-import { classCommand } from './class-command.ts';
 import { optionsOf, type PlaceOptions, untilStopped, withRound } from './chosen-class.ts';
 import { expectNotLeft } from './left-students.ts';
 import { ClassProgress } from './progress.ts';
+import { replacedAsData, replacedVerdicts, sayReplaced } from './replaced-verdicts.ts';
 import { labOfRound } from './round-lab.ts';
 import { asInLastReports, sayOldAnonymous, writeRoundReports } from './report.ts';
 import { studentNamed } from './student-named.ts';
+import { resumeCommand } from './unfinished.ts';
+import { count } from '../../terminal/count.ts';
 import { warnOfUnused } from '../../terminal/unused-options.ts';
 
 interface RegradeOptions extends PlaceOptions, RulesOptions {
@@ -60,13 +61,13 @@ async function regrade(
 ): Promise<ExitCode> {
   warnOfUnused(
     given,
-    ['hidden', 'seeds', 'runs'],
-    'regrade repeats the round with its own tests and seeds. For others, grade the class with a new --round.',
+    ['hidden', 'seeds', 'runs', 'exam', 'languages', 'stories'],
+    'regrade repeats the round with its own tests, seeds and options. For others, grade the class with a new --round.',
     context.terminal,
   );
   return withRound(given, context, async (store, round, options) => {
     const { desk, terminal } = context;
-    const { gradeClass, GradingQueue, expectSameLab, writeResults } =
+    const { gradeClass, GradingQueue, expectSameLab, unfinishedGradings, writeResults } =
       await import('@netsplit/grader');
     const lab = labOfRound(round, options, desk);
     expectSameLab(round, lab.dir);
@@ -98,6 +99,9 @@ async function regrade(
         `Hand-in ${counted[0]?.attempt} counts, and hand-in ${candidates[0]?.attempt} is the latest. Both are graded again.`,
       );
     }
+    const { again } = await unfinishedGradings(store, round);
+    if (again > 0)
+      terminal.say(`An earlier regrade is finished too: ${count(again, 'submission')}.`);
     const queue = await GradingQueue.open(store);
     for (const submission of chosen) await queue.askAgain(round, submission, tests);
     await queue.close();
@@ -130,18 +134,11 @@ async function regrade(
         sayOldAnonymous(asBefore, context);
       }
     }
+    const differences = replacedVerdicts(before, await store.verdicts(round));
+    sayReplaced(differences, handIns, terminal);
     if (!graded.isWhole) {
-      const resumed = classCommand(
-        `--resume --lab ${shellWord(options.lab ?? round.round.lab)}`,
-        options,
-        context,
-      );
-      terminal.say(`Stopped. To finish it: ${resumed}`);
+      terminal.say(`Stopped. To finish it: ${resumeCommand(round, options, context)}`);
       return ExitCode.interrupted;
-    }
-    const differences = compare(before, await store.verdicts(round), chosen, tests);
-    for (const { was, is } of differences) {
-      terminal.say(`${is.submission.slice(0, 12)} ${is.test}: was ${was.status}, is ${is.status}`);
     }
     const fault = await faultOfMachine(store, round, chosen);
     if (differences.length > 0) {
@@ -152,16 +149,7 @@ async function regrade(
       terminal.say(`Graded again: ${chosen.length}. Every verdict and fingerprint is the same.`);
     }
     if (fault !== undefined) terminal.aside(terminal.asideColours.yellow(fault));
-    terminal.answer({
-      submissions: chosen,
-      fault,
-      differences: differences.map(({ was, is }) => ({
-        submission: is.submission,
-        test: is.test,
-        was: { status: was.status, fingerprint: was.fingerprint },
-        is: { status: is.status, fingerprint: is.fingerprint },
-      })),
-    });
+    terminal.answer({ submissions: chosen, fault, differences: replacedAsData(differences) });
     if (fault !== undefined) return ExitCode.machine;
     return differences.every(({ was }) => was.status === 'error') ? ExitCode.ok : ExitCode.failures;
   });
@@ -232,27 +220,4 @@ function readableOf({ student, attempts }: StudentGrade): readonly HandIn[] {
     `The hand-in of ${student.id} could not be read, so it has no code to grade. ${problem}`,
     'Put a corrected hand-in with the others, and grade the class again. Or set the score with grade override.',
   );
-}
-
-function compare(
-  before: readonly Verdict[],
-  after: readonly Verdict[],
-  submissions: readonly string[],
-  tests: readonly string[] | undefined,
-): readonly { readonly was: Verdict; readonly is: Verdict }[] {
-  const key = ({ submission, test }: Verdict): string => `${submission} ${test}`;
-  const was = new Map(before.map((verdict) => [key(verdict), verdict]));
-  return after.flatMap((is) => {
-    const old = was.get(key(is));
-    const isRegraded =
-      submissions.includes(is.submission) && (tests === undefined || tests.includes(is.test));
-    return !isRegraded || old === undefined || essence(old) === essence(is)
-      ? []
-      : [{ was: old, is }];
-  });
-}
-
-/** The parts of a verdict that do not depend on the machine. */
-function essence({ status, why, message, seeds, fingerprint }: Verdict): string {
-  return JSON.stringify([status, why, message, seeds, fingerprint]);
 }

@@ -8,18 +8,21 @@ import type { Command } from 'commander';
 import { type Context, examples, type Finish } from '../../command.ts';
 import { ExitCode } from '../../exit-code.ts';
 import { UsageError } from '../../errors.ts';
-import { gradebookFor, readRules, type RulesOptions, titlesOf } from './gradebook.ts';
+import { gradebookFor, readRules, type Rules, type RulesOptions, titlesOf } from './gradebook.ts';
 import { optionsOf, type PlaceOptions, withRound } from './chosen-class.ts';
 import { reportCommand } from './class-command.ts';
 import { sayFollowUps } from './follow-ups.ts';
 import { assignmentOf, rememberOptions, withLastFiles } from './last-report.ts';
 import { sayFilesOfLeft } from './left-students.ts';
 import { sayReportChanges } from './report-changes.ts';
+import { lastRoundIn } from './results-folder.ts';
 import { labOfRound } from './round-lab.ts';
 import { keepRoundRules, sayChangedRules, sayRoundRules } from './round-rules.ts';
 import { scoresFileOf } from './round-scores.ts';
 import { similarPairs } from './similar-pairs.ts';
 import { failureStories } from './stories.ts';
+import { warnOfUnfinishedRegrade } from './unfinished.ts';
+import { warnOfUnused } from '../../terminal/unused-options.ts';
 import { timeWarnings } from './time-warnings.ts';
 import { sayWaitingFiles, writeHandInTables } from './hand-in-tables.ts';
 import { namedStudents, storeNamedStudents } from './named-students.ts';
@@ -71,8 +74,17 @@ export function defineReport(command: Command, context: Context, finish: Finish)
 
 async function report(given: ReportOptions, context: Context): Promise<ExitCode> {
   if (given.out === undefined && given.to === undefined) {
-    throw new UsageError('Say where the reports go.', 'In a folder: --to reports/');
+    throw new UsageError(
+      'Say where the reports go.',
+      'Into the results, which have the roster and the rubric: --out results/',
+    );
   }
+  warnOfUnused(
+    given,
+    ['hidden', 'seeds', 'runs', 'tests', 'exam', 'languages', 'stories'],
+    'A round keeps the options that it began with. For others, grade the class with a new --round.',
+    context.terminal,
+  );
   const { expectWholeIntake } = await import('@netsplit/grader');
   return withRound(given, context, async (store, round, options) => {
     await expectWholeIntake(store, round);
@@ -157,10 +169,8 @@ export async function writeRoundReports(
     context.terminal.aside(context.terminal.asideColours.yellow(incomplete));
   const rules = await readRules(options, context);
   await sayRoundRules(options, rules, store, round, context);
-  if (options.out === undefined && (rules.roster === undefined || rules.rubricFile === undefined))
-    context.terminal.aside(
-      'Without --out, only the files of --roster, --rubric and --times are read.',
-    );
+  sayMissingRules(options, rules, store, context);
+  await warnOfUnfinishedRegrade(store, round, options, context);
   if (rules.roster !== undefined) await rememberRoster(store, round, rules.roster);
   const whose = await namedStudents(store, rules.roster, options, context);
   if (options.forgotten === undefined && rules.roster !== undefined) {
@@ -213,6 +223,32 @@ export async function writeRoundReports(
     await keepRoundRules(options, store, round, context);
   }
   return { book, folder, received, ...written };
+}
+
+/** A server has the verdicts, and only the results have the roster and the rubric. So the wrong folder gives wrong scores. */
+function sayMissingRules(
+  { out }: ReportOptions,
+  { roster, rubricFile }: Rules,
+  store: ClassStore,
+  { desk, terminal }: Context,
+): void {
+  const missing = [
+    ...(roster === undefined ? ['no roster.csv'] : []),
+    ...(rubricFile === undefined ? ['no rubric.json'] : []),
+  ];
+  if (missing.length === 0) return;
+  if (out === undefined) {
+    terminal.aside('Without --out, only the files of --roster, --rubric and --times are read.');
+  } else if (
+    store.database.kind === 'server' &&
+    lastRoundIn(resolve(desk.cwd, out)) === undefined
+  ) {
+    terminal.aside(
+      terminal.asideColours.yellow(
+        `No round was graded into ${out}, and it has ${missing.join(' and ')}. These scores may be wrong: give --out the folder of the round.`,
+      ),
+    );
+  }
 }
 
 /** Says that anonymous reports in the results were not written again. They may need a secret that is elsewhere. */
