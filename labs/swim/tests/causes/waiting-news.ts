@@ -50,7 +50,7 @@ export function whyLeftOut(
   }
   return {
     sentence: 'Other updates filled the message',
-    advice: `${SORT} If you do, check that this update is among your news. ${QUEUE}`,
+    advice: `${SORT} If you do, check that a count grows only when a message carries its update, and that this update is among your news. ${QUEUE}`,
   };
 }
 
