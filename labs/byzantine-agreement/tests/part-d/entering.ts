@@ -4,6 +4,7 @@ import { type LabTest, labTest } from '@netsplit/harness';
 import type { Pbft } from '../../contract.ts';
 import type { Checkpoint, PrePrepare } from '../../given.ts';
 import { VIEW_CHANGES } from '../readings.ts';
+import { expectRepeatedReply } from '../repeated-reply.ts';
 import { Solo } from '../replicas.ts';
 import {
   A,
@@ -83,6 +84,18 @@ const ahead = labTest<Pbft>({
       { kind: 'reply', result: 'abcdef', view: 1 },
       'it has executed that request in view 1',
       'Put your present view into a reply. A client may learn the new primary from it.',
+    );
+
+    // Between two views, no commit can make up for a state that was turned back.
+    const changing = await new Solo(subject, 's3').gets(
+      ...[1, 2, 3, 4, 5].map(nth).flatMap(phases),
+      ...asking([]).slice(0, 2),
+      ...checkpoints(4, 's1', 's2', 's4'),
+    );
+    await expectRepeatedReply(
+      changing,
+      letter(5),
+      'Checkpoint 4 became stable after s3 had executed number 5. Take the state of a checkpoint only if you have not executed its number. Repeat replies during a view change, too.',
     );
 
     // The rules object to a vote for the other request.

@@ -1,14 +1,23 @@
 // Each lie of the traitor s2 meets each history of s3, because a replica may skip a check for something that it seems to know.
 
-import { labTest, type Subject } from '@netsplit/harness';
+import { explainedTest, labTest, type Subject } from '@netsplit/harness';
 import type { Pbft } from '../../contract.ts';
-import type { Certificate, ClientRequest, NewView, PbftMessage } from '../../given.ts';
+import {
+  type Certificate,
+  type ClientRequest,
+  type NewView,
+  type PbftMessage,
+  WINDOW,
+} from '../../given.ts';
+import { swappedViewChange } from '../causes/swapped-view-change.ts';
 import { VIEW_CHANGES } from '../readings.ts';
 import { Solo } from '../replicas.ts';
 import {
   A,
   B,
   certificate,
+  checkpoints,
+  forged,
   newView,
   phases,
   prepares,
@@ -84,7 +93,24 @@ async function asBackup(subject: Subject<Pbft>): Promise<void> {
   }
 }
 
-export const anyHistory = labTest<Pbft>({
+/**
+ * s3 has a valid view-change of each replica, and O fits these. In the new-view, one of them claims a checkpoint without a proof.
+ * The rules object to a vote above the water marks.
+ */
+async function withSwappedViewChange(subject: Subject<Pbft>): Promise<void> {
+  const known = ['s1', 's2', 's4'].map((by) => viewChange(by, TRAITORS_VIEW));
+  const claim = (by: string) => viewChange(by, TRAITORS_VIEW, [], checkpoints(4, 's2'));
+  for (const lie of [claim('s2'), forged(claim('s3')), forged(claim('s4'))]) {
+    const others = known.filter(({ signer }) => signer !== lie.signer).slice(0, 2);
+    await new Solo(subject, 's3').gets(
+      ...known,
+      newView(TRAITORS_VIEW, [...others, lie]),
+      proposal(WINDOW + 1, B, TRAITORS_VIEW),
+    );
+  }
+}
+
+const everyCheck = labTest<Pbft>({
   id: 'D41',
   title: 'a proof gets every check, whatever the replica knows already',
   reading: VIEW_CHANGES,
@@ -93,5 +119,8 @@ export const anyHistory = labTest<Pbft>({
   run: async (subject) => {
     await asPrimary(subject);
     await asBackup(subject);
+    await withSwappedViewChange(subject);
   },
 });
+
+export const anyHistory = explainedTest(everyCheck, swappedViewChange);

@@ -35,7 +35,7 @@ const timers = labTest<Pbft>({
   title: 'a backup suspects a primary that starves a request, and no other primary',
   reading: LIVENESS,
   guide:
-    'The timer belongs to the oldest waiting request. Only the execution of that request stops it: neither a retry nor another client’s request does.',
+    'The timer belongs to the oldest waiting request. Only the execution of that request stops it: neither a retry nor another client’s request does. Then start it anew for the next waiting request, or cancel it if none waits. A request that is executed or has a false signature starts no timer.',
   run: async (subject) => {
     const starved = new Solo(subject, 's3');
     for (let sequence = 1; sequence <= 7; sequence++) {
