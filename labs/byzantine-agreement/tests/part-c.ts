@@ -1,8 +1,17 @@
-import { type Cluster, explainedTest, type LabTest, labTest } from '@netsplit/harness';
+import {
+  type Cluster,
+  explainedTest,
+  type LabTest,
+  labTest,
+  type Subject,
+} from '@netsplit/harness';
 import type { Pbft } from '../contract.ts';
 import type { PbftMessage, Reply } from '../given.ts';
+import { falseVote } from './causes/false-vote.ts';
 import { rescuedRequest } from './causes/rescued-request.ts';
+import { wrongCount } from './causes/wrong-count.ts';
 import { CLIENT, NORMAL_CASE } from './readings.ts';
+import { expectRepeatedReply } from './repeated-reply.ts';
 import { append, replicas, Solo } from './replicas.ts';
 import { expectRepliesReachClients } from './reply-receiver.ts';
 import {
@@ -77,11 +86,12 @@ const threePhases = labTest<Pbft>({
       ['commit', 12],
     ] as const) {
       const sent = cost(cluster, kind);
-      const senders = [...new Set(sent.map(({ node }) => node))].toSorted().join(', ');
+      const [cause, at = sent.at(-1), advice] = wrongCount(kind, sent) ?? [];
       cluster.expect(
         sent.length === due,
-        `the replicas sent each other ${sent.length} ${kind}s, not ${due}${senders && `. They came from ${senders}`}`,
-        sent.at(-1),
+        `the replicas sent each other ${sent.length} ${kind}s, not ${due}${cause === undefined ? '' : `: ${cause}`}`,
+        at,
+        advice,
       );
     }
     expectFirstReplies(cluster);
@@ -197,6 +207,16 @@ const commitQuorum = labTest<Pbft>({
       'the request has prepared, and three commits came before that',
       EARLY_VOTES,
     );
+    const overtaken = await new Solo(subject, 's2').gets(
+      ...commits(FIRST, 's1', 's4'),
+      FIRST,
+      ...prepares(FIRST, 's4'),
+    );
+    overtaken.expectSent(
+      { kind: 'reply' },
+      'it has its own commit, and two others that came before the pre-prepare',
+      'Keep a commit also if its number has no pre-prepare yet. It will not come again.',
+    );
   },
 });
 
@@ -277,6 +297,18 @@ const carefulClient = labTest<Pbft>({
   },
 });
 
+/** In a whole cluster, the replies of the backups would hide a primary that stays silent. */
+async function expectPrimaryToRepeat(subject: Subject<Pbft>): Promise<void> {
+  const votes = [...prepares(FIRST, 's2', 's3'), ...commits(FIRST, 's2', 's3')];
+  const primary = await new Solo(subject, 's1').gets(A, ...votes);
+  primary.expectSent({ kind: 'reply' }, 'number 1 has committed', 'First make C5 pass.');
+  await expectRepeatedReply(
+    primary,
+    A,
+    'The primary repeats its reply like a backup. Look whether a request is executed before you drop it as a copy that has a number.',
+  );
+}
+
 const retries = labTest<Pbft>({
   id: 'C7',
   title: 'a client gets its answer although its request or the replies are lost',
@@ -292,6 +324,7 @@ const retries = labTest<Pbft>({
     );
     const backup = await new Solo(subject, 's2').gets(A);
     backup.expectSent({ kind: 'request' }, 'it has one that the primary may have missed');
+    await expectPrimaryToRepeat(subject);
     await append(
       replicas(subject, { faults: [{ kind: 'partition', atMs: 0, groups: [['c1'], ['s1']] }] }),
       'ab',
@@ -300,10 +333,10 @@ const retries = labTest<Pbft>({
 });
 
 export const partC: readonly LabTest[] = [
-  explainedTest(threePhases, rescuedRequest),
+  explainedTest(threePhases, rescuedRequest, falseVote),
   validPrePrepares,
-  prepareQuorum,
-  commitQuorum,
+  explainedTest(prepareQuorum, falseVote),
+  explainedTest(commitQuorum, falseVote),
   inOrderOnce,
   carefulClient,
   retries,
