@@ -607,6 +607,67 @@ const MISTAKES: readonly [name: string, id: string, Edit, sentence: string, advi
     'Ask for every gap',
   ],
   [
+    'a multicast leaves out the primary',
+    'C1',
+    [
+      NORMAL,
+      'this.multicast(vote);',
+      "for (const to of groupOf(this.peers).replicas) if (to !== 's1') this.send(to, vote);",
+    ],
+    's2 sent none to s1',
+    'the primary too',
+  ],
+  [
+    'f + 1 prepares suffice',
+    'C3',
+    [NORMAL, 'prepares.length < 2 * f', 'prepares.length < f + 1'],
+    'no false prepare',
+    '2f = 4',
+  ],
+  [
+    'the votes of all numbers share a set',
+    'C3',
+    [NORMAL, 'matches(vote, prePrepare)', 'matches({ ...vote, sequence }, prePrepare)'],
+    'is for another number',
+    'each sequence number apart',
+  ],
+  [
+    'a commit before its pre-prepare is dropped',
+    'C4',
+    [
+      NORMAL,
+      'onVote(vote: Prepare | Commit): void {',
+      "$& if (vote.kind === 'commit' && !this.accepted.has(vote.sequence)) return;",
+    ],
+    'came before the pre-prepare',
+    'no pre-prepare yet',
+  ],
+  [
+    'the primary does not repeat its reply',
+    'C7',
+    [
+      NORMAL,
+      'return this.reply(client);',
+      'return this.id === this.primary() ? undefined : this.reply(client);',
+    ],
+    'has not repeated that reply',
+    'The primary repeats',
+  ],
+  [
+    'a lieutenant accepts only one order',
+    'B2',
+    ['signing-general.ts', 'if (this.orders.has(order))', 'if (this.orders.size > 0)'],
+    'as its second order, and has not passed it on',
+    'the same sender',
+  ],
+  [
+    'the attacker has to overtake',
+    'E7',
+    ['catch-up.ts', 'q / p, z - k)', 'q / p, z - k + 1)'],
+    'catchUpChance(0.1, 1)',
+    '(q / p)^1 = 0.111111',
+  ],
+  [
     'a small chance is rounded to 0',
     'E7',
     [

@@ -65,13 +65,17 @@ const defaultOrder = battleTest('general-oral', {
   battles: [
     { generals: 4, traitors: ['g1'] },
     { generals: 4, traitors: ['g1'], moves: [says(['g1'], 'g2', 'attack')] },
-    {
+    // The first vote of a tie is attack in one battle, and the last vote in the other.
+    ...(
+      [
+        ['attack', 'retreat'],
+        ['retreat', 'attack'],
+      ] as const
+    ).map(([first, last]) => ({
       generals: 5,
       traitors: ['g1'],
-      moves: ['g2', 'g3', 'g4', 'g5'].map((to, at) =>
-        says(['g1'], to, at < 2 ? 'attack' : 'retreat'),
-      ),
-    },
+      moves: ['g2', 'g3', 'g4', 'g5'].map((to, at) => says(['g1'], to, at < 2 ? first : last)),
+    })),
     // It takes eight generals for a tie on a longer path.
     {
       generals: 8,

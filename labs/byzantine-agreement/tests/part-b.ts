@@ -81,6 +81,17 @@ const twoOrders = battleTest('general-signed', {
   battles: ORDERS.flatMap((order): Battle[] => {
     const [one, other] = [written(order), written(order === 'attack' ? 'retreat' : 'attack')];
     return [
+      // Here both orders must be passed on, so the run shows whether a lieutenant has accepted them.
+      {
+        generals: 3,
+        traitors: ['g1'],
+        moves: [
+          [0, 'g1', 'g2', one],
+          [0, 'g1', 'g3', other],
+          [1, 'g1', 'g2', other],
+          [1, 'g1', 'g3', one],
+        ],
+      },
       {
         generals: 3,
         traitors: ['g1'],

@@ -25,6 +25,7 @@ import {
 } from '../given.ts';
 import { inAnyOrder } from './any-order.ts';
 import { silentMiners, wrongBlock } from './causes/block-exchange.ts';
+import { chanceAdvice } from './causes/chance-advice.ts';
 import { followsMostWork, settle } from './part-e/chain-rules.ts';
 import { exactChance, poissonChance } from './part-e/chances.ts';
 import { fixedLotteries } from './part-e/lottery.ts';
@@ -102,6 +103,8 @@ const mostWork = labTest<Mining>({
     await show(subject, PAID, SECOND, THIRD, after(null, 4));
     await show(subject, PAID, SECOND, HEAVY);
     await show(subject, HEAVY, PAID, SECOND, SECOND, THIRD);
+    // Anybody may write the name of m1 into a block.
+    await show(subject, PAID, solve({ parent: GENESIS, miner: 'm1', work: 1, payment: null }));
   },
 });
 
@@ -264,11 +267,11 @@ const formula = labTest<Mining>({
     'an attacker with a tenth of the power catches up with five blocks with a chance of 0.0018',
   reading: CALCULATIONS,
   guide:
-    'Use the handout’s negative binomial distribution for the attacker’s blocks. With half of the power or more, or for z = 0, the attacker always catches up. Check your sum by hand with z = 1, where the chance is 2q. Do not round a small chance to 0.',
+    'Use the handout’s negative binomial distribution for the attacker’s blocks. Check your sum by hand with z = 1, where the chance is 2q.',
   run: async (subject) => {
     const functions = subject.functions();
     for (const q of [0.1, 0.3, 0.45, 0, 0.5, 0.7, 1]) {
-      for (const z of [5, 0, 1, 2, 24, 100]) {
+      for (const z of [1, 2, 5, 0, 24, 100]) {
         const got = functions.call('catchUpChance', q, z);
         const isNear = (value: number): boolean =>
           typeof got === 'number' && Math.abs(got - value) < 1e-9;
@@ -278,6 +281,8 @@ const formula = labTest<Mining>({
         functions.expect(
           isNear(exactChance(q, z)),
           `catchUpChance(${q}, ${z}) is ${got}${aside}; the exact chance is ${exactChance(q, z).toPrecision(6)}`,
+          undefined,
+          chanceAdvice(q, z),
         );
       }
     }

@@ -115,7 +115,15 @@ function replay({ cluster, loyal, decided }: Outcome, node: NodeId) {
         `${stray.words}, which must not count: ${stray.flaw ?? 'that path has its order already'}. ${tally}`,
         stray.act,
       ];
-    return [tally, inbox.find(({ order }) => order !== due)?.act];
+    const at = inbox.find(({ order }) => order !== due)?.act;
+    // With m above 1, the lieutenant may have counted other votes than these.
+    const attacks = paths.filter((path) => orderOn(path) === 'attack');
+    if (m > 1 || 2 * attacks.length !== paths.length) return [tally, at];
+    return [
+      `${tally}: it is a tie`,
+      at,
+      'A tie gives DEFAULT_ORDER, whichever vote is the first, the last or your own. Attack needs more than half of the votes, so compare with >, not >=. The order that you got yourself is one vote, and so is each missing order.',
+    ];
   }
 
   return { wrongRelay, wrongVote };

@@ -5,7 +5,13 @@ import { COMMANDER, DEFAULT_ORDER, signedDepth, type SignedOrder, verify } from 
 import { type Cause, lateness, type Outcome } from './cause.ts';
 
 export function signedCause(outcome: Outcome): Cause | undefined {
-  for (const search of [wronglyAccepted, notPassedOn, wrongChoice]) {
+  for (const search of [
+    wronglyAccepted,
+    notPassedOn,
+    secondOrderDropped,
+    choiceBySequence,
+    wrongChoice,
+  ]) {
     const [first] = outcome.loyal
       .flatMap((node) => search(outcome, node))
       .toSorted(([, one], [, other]) => (one?.event ?? 0) - (other?.event ?? 0));
@@ -126,6 +132,42 @@ function adviceForTwoOrders(outcome: Outcome): string {
       : []),
     'Accept a message that comes before its round, a short chain after a long one, and a second one of the same sender.',
   ].join(' ');
+}
+
+function hasPassedOn({ cluster }: Outcome, node: NodeId, order: string): boolean {
+  return cluster
+    .sent((act) => act.node === node)
+    .some(({ message }) => unwrap(message as SignedOrder)?.order === order);
+}
+
+/** A lieutenant that passes an order on has accepted it. If all have done so with both orders, only their choice can be wrong. */
+function choiceBySequence(outcome: Outcome, node: NodeId): Cause[] {
+  const [first, second] = inboxOf(outcome, node).accepted;
+  const decision = outcome.decided.get(node);
+  if (first === undefined || second === undefined || decision === undefined) return [];
+  const orders = [first.order, second.order];
+  if (!outcome.loyal.every((one) => orders.every((order) => hasPassedOn(outcome, one, order))))
+    return [];
+  return [
+    [
+      `Each loyal lieutenant has passed on both orders, and ${node} obeys the one that it got ${decision === first.order ? 'first' : 'last'}`,
+      second.act,
+      'Keep both orders, and choose from the set alone, not by which came first or last. With both, obey DEFAULT_ORDER, for example.',
+    ],
+  ];
+}
+
+/** A second order that the commander has sent itself must be passed on to every other lieutenant. */
+function secondOrderDropped(outcome: Outcome, node: NodeId): Cause[] {
+  const [, second] = inboxOf(outcome, node).accepted;
+  if (second?.signers.length !== 1 || hasPassedOn(outcome, node, second.order)) return [];
+  return [
+    [
+      `${second.words} as its second order, and has not passed it on, although k is 1 and m is ${signedDepth(outcome.cluster.nodes.length)}`,
+      second.act,
+      'Keep each new order, and pass it on if it has at most m signatures. That holds for the second order too, also from the same sender in the same round.',
+    ],
+  ];
 }
 
 function wrongChoice(outcome: Outcome, node: NodeId): Cause[] {
