@@ -768,6 +768,7 @@ it.each([
   ['D25', 'repeated-reply-resets-timeout', /not when you repeat a reply/],
   ['E3', 'coins-of-own-chain', /two chains spends the coin "gold" once.*its own ancestors only/],
   ['E12', 'own-name-is-known', /names m1 as its miner/],
+  ['C15', 'reply-counts-for-sender', /again from s4.*not for `from`/],
 ])('%s leads to the cause of the mutant %s', async (id, mutant, said) => {
   const labDir = join(import.meta.dirname, '../../labs/byzantine-agreement');
   const subject = await loadSubject({ labDir, source: { mutant } });

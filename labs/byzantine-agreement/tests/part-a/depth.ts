@@ -86,9 +86,9 @@ const lateRelays = battleTest('general-oral', {
   guide:
     'On every path, a lieutenant must vote with the value that it passed on. Once it has passed on an order or the default, ignore other messages for that path.',
   battles: [
-    // Each order comes once and in time here. Otherwise a late one would get the blame for a wrong majority.
-    ...ORDERS.map((order) => ({
-      ...balanced(says(['g1', 'g7'], 'g2', order)),
+    // Each order comes in time here, or never. Otherwise a late one would get the blame for a wrong majority.
+    ...[...ORDERS.map((order) => [says(['g1', 'g7'], 'g2', order)]), []].map((moves) => ({
+      ...balanced(...moves),
       advice:
         'No order is late or repeated here, so look at your majorities. Count one vote for each path that the algorithm has. A missing order is a vote for DEFAULT_ORDER, on every level.',
     })),

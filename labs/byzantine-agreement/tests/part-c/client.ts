@@ -1,9 +1,10 @@
 // A client with many requests, a long wait, and unusual replies.
 
-import { type LabTest, labTest, type Subject } from '@netsplit/harness';
+import { explainedTest, type LabTest, labTest, type Subject } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Pbft } from '../../contract.ts';
 import { type ClientRequest, type Reply, RETRY_MS } from '../../given.ts';
+import { passedOnReply } from '../causes/passed-on-reply.ts';
 import { AFTER_FALSE_COPIES, getsAfterFalseCopies, VERIFY_FIRST } from '../false-copies.ts';
 import { CLIENT } from '../readings.ts';
 import { replicas, Solo } from '../replicas.ts';
@@ -213,4 +214,8 @@ const busyClient = labTest<Pbft>({
   },
 });
 
-export const partCClient: readonly LabTest[] = [longQueue, unusualReplies, busyClient];
+export const partCClient: readonly LabTest[] = [
+  longQueue,
+  explainedTest(unusualReplies, passedOnReply),
+  busyClient,
+];
