@@ -1,13 +1,18 @@
 import type { LabTest } from '@netsplit/harness';
 import { testsWithCauses } from './causes/rare-messages.ts';
 import { savedDecrements } from './part-a/saved-decrements.ts';
+import { unsentUpdate } from './part-a/unsent-update.ts';
 import { similarKeys } from './part-b/similar-keys.ts';
 import { busyAndIdle } from './part-c/busy-and-idle.ts';
 import { hubsApart } from './part-d/hubs-apart.ts';
 import { interruptedRetirement } from './part-d/interrupted-retirement.ts';
+import { manyOpenHandoffs } from './part-d/many-open-handoffs.ts';
+import { savedBound } from './part-d/saved-bound.ts';
+import { slowReplies } from './part-d/slow-replies.ts';
 import { manyWriters } from './part-e/many-writers.ts';
 import { ownEditor } from './part-e/own-editor.ts';
 import { unseenCharacters } from './part-e/unseen-characters.ts';
+import { coveredLabel } from './part-f/covered-label.ts';
 import { firstSteps } from './part-f/first-steps.ts';
 import { similarHours } from './part-f/similar-hours.ts';
 import {
@@ -20,15 +25,20 @@ export const tests: readonly LabTest[] = [
   ...testsWithCauses,
   savedDecrements,
   distantCounters,
+  unsentUpdate,
   similarKeys,
   distantDeltaReplicas,
   busyAndIdle,
   interruptedRetirement,
   hubsApart,
+  manyOpenHandoffs,
+  savedBound,
+  slowReplies,
   ownEditor,
   unseenCharacters,
   manyWriters,
   distantDevices,
   similarHours,
   firstSteps,
+  coveredLabel,
 ];
