@@ -483,6 +483,26 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
     ['text.ts', 'removed < remove;', 'removed < Math.min(remove, 1);'],
   ],
   [
+    'a merge that is dropped if the value stays',
+    'B13',
+    /Milk came back at s2.*keep the result of every merge/,
+    [
+      'state-replica.ts',
+      'const before',
+      'const value = (one) => JSON.stringify(this.type().value(one)); if (value(this.type().merge(this.state, state)) === value(this.state)) return; $&',
+    ],
+  ],
+  [
+    'a state that is skipped if its context is old',
+    'B13',
+    /worked only at s2.*A remove makes no dot/,
+    [
+      'state-replica.ts',
+      'const before',
+      'if (Object.entries(state.upTo).every(([id, last]) => this.state.upTo[id] >= last)) return; $&',
+    ],
+  ],
+  [
     'commits that onStart does not read',
     'F6',
     /wrote to its disk there, and restarted.*onStart reads the commits back/,
@@ -584,4 +604,25 @@ it('crdts suspects an earlier merge in A6 if one of two equal writes is lost', a
     twice: false,
   });
   expect(result?.failure?.advice).toContain('an earlier merge has lost it');
+});
+
+it.for([
+  [/restarted without it.*before you send it/, SENDS_FIRST],
+  [
+    /had synced another change.*sync once/,
+    [
+      'todo-device.ts',
+      "this.disk.write('log', log);",
+      "if (this.id !== PRIMARY) { this.disk.write('log', { ...log, committed: this.disk.read('log')?.committed ?? [] }); this.disk.sync(); } $&",
+    ],
+  ],
+] as const)('crdts names the crash in F6: %s', async ([said, edit]) => {
+  const [result] = await runTests({
+    tests: (await testsOf('crdts')).filter(({ id }) => id === 'F6'),
+    subject: await editedReference('crdts', [edit]),
+    // Few runs have a crash at that step of a handler.
+    runs: 400,
+    twice: false,
+  });
+  expect(`${result?.failure?.violation.sentence}. ${result?.failure?.advice}`).toMatch(said);
 });

@@ -1,5 +1,5 @@
 import type { LabTest } from '@netsplit/harness';
-import { testsWithCauses } from './causes/rare-messages.ts';
+import { testsWithLostUpdates } from './causes/lost-updates.ts';
 import { savedDecrements } from './part-a/saved-decrements.ts';
 import { unsentUpdate } from './part-a/unsent-update.ts';
 import { similarKeys } from './part-b/similar-keys.ts';
@@ -22,7 +22,7 @@ import {
 } from './several-parts/distant-replicas.ts';
 
 export const tests: readonly LabTest[] = [
-  ...testsWithCauses,
+  ...testsWithLostUpdates,
   savedDecrements,
   distantCounters,
   unsentUpdate,

@@ -146,7 +146,7 @@ export const partD: readonly LabTest[] = [
     title: 'the count stays exact when a node crashes at any step of a handoff',
     reading: HANDOFF,
     guide:
-      'Save the whole state, with its clocks, slots and tokens, before you send it or show its value.',
+      'Save the whole state, with its clocks, slots and tokens, before you send it or show its value. Read all of it in onStart: a token may still come for a slot from before the crash.',
     run: async (subject) => {
       for (const node of ['p1', 'g1', 'h1']) {
         for (const moment of MOMENTS) {

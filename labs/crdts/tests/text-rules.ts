@@ -126,7 +126,7 @@ function wrongOrder(text: string, earlier: ReadonlySet<string>): string | undefi
       (one, index) => other.indexOf(one) > other.indexOf(shared[index + 1] ?? one),
     );
     if (at >= 0)
-      return `with "${shared[at]}" before "${shared[at + 1]}", but the text "${other}" had them in the other order`;
+      return `with "${shared[at]}" before "${shared[at + 1]}", but the text "${other}" had them in the other order. Check that the left and the right children are both sorted by their whole ids, whenever they arrived and whether or not they are removed`;
   }
   return undefined;
 }
