@@ -1,5 +1,5 @@
 import type { LabTest } from '@netsplit/harness';
-import { testsWithLostUpdates } from './causes/lost-updates.ts';
+import { testsWithCauses } from './causes/of-single-tests.ts';
 import { savedDecrements } from './part-a/saved-decrements.ts';
 import { unsentUpdate } from './part-a/unsent-update.ts';
 import { similarKeys } from './part-b/similar-keys.ts';
@@ -14,6 +14,7 @@ import { ownEditor } from './part-e/own-editor.ts';
 import { unseenCharacters } from './part-e/unseen-characters.ts';
 import { coveredLabel } from './part-f/covered-label.ts';
 import { firstSteps } from './part-f/first-steps.ts';
+import { lateCommits } from './part-f/late-commits.ts';
 import { similarHours } from './part-f/similar-hours.ts';
 import {
   distantCounters,
@@ -22,7 +23,7 @@ import {
 } from './several-parts/distant-replicas.ts';
 
 export const tests: readonly LabTest[] = [
-  ...testsWithLostUpdates,
+  ...testsWithCauses,
   savedDecrements,
   distantCounters,
   unsentUpdate,
@@ -41,4 +42,5 @@ export const tests: readonly LabTest[] = [
   similarHours,
   firstSteps,
   coveredLabel,
+  lateCommits,
 ];

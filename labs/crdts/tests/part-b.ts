@@ -24,6 +24,8 @@ const SET_EXAMPLES: readonly (readonly Step[])[] = [
   [at('a', milk), merges('b'), at('a', noMilk), merges('b'), merges('a'), merges('a', 4)],
   // The add of an element that is already there wins over a concurrent remove.
   [at('a', milk), merges('b'), at('a', milk), at('b', noMilk, 9), merges('a'), merges('b', 2)],
+  // The second add leaves the value as it is. The add after it must not get its tag.
+  [at('a', milk), at('a', milk), merges('b'), at('b', noMilk), at('a', tea), merges('b')],
   // Both sides of the last merge have the element, and each has removed the other side's add.
   [
     at('a', milk),
@@ -92,7 +94,7 @@ export const partB: readonly LabTest[] = [
       title: 'a cleared key keeps only the elements that were added concurrently',
       reading: SETS,
       guide:
-        'Every add gets a new dot, even if its key has the element. Merge as in B3, with one causal context for the whole map. A remove or a clear drops only dots under exactly its key, and leaves the context as it is. So skip no merge because one context covers the other.',
+        'Every add gets a new dot, even if its key has the element. Merge as in B3, with one causal context for the whole map. An add, a remove or a clear drops only dots under exactly its key, and leaves the context as it is. So skip no merge because one context covers the other.',
     },
     [
       [
@@ -110,6 +112,7 @@ export const partB: readonly LabTest[] = [
         merges('a', 2),
       ],
       [at('a', under('home', milk)), at('a', under('work', milk)), at('a', under('home', noMilk))],
+      [at('a', under('home', milk)), merges('b'), at('b', under('work', milk))],
       // A key and an element that are joined into one string must come apart again.
       [at('a', under('homework', tea)), at('a', clear('home'))],
       [at('a', under('at 9:30', add('tea: 1/2 kg, green'))), at('a', clear('at 9'))],

@@ -1,19 +1,17 @@
 // Finds the step at which a remove of B13 or a write of F6 was lost. No verdict depends on it.
 
-import { explainedTest, type Explainer, type LabTest } from '@netsplit/harness';
+import type { Explainer } from '@netsplit/harness';
 import type { Crdts } from '../../contract.ts';
 import { shownBy } from '../replicas.ts';
 import { told } from '../specifications.ts';
 import { logsOnlyGrow } from '../todo-rules.ts';
 import { changesOfDisks } from '../disk-changes.ts';
-import { testsWithCauses } from './rare-messages.ts';
-import { sentBeforeSaved } from './unsaved-write.ts';
 
 const SAME_CONTEXT =
   'A remove makes no dot, so two states with the same context may differ. Merge a state even if its context has nothing new. If you compare digests or versions before you send, they must cover the dots of the elements.';
 
 /** For the scenes in which each replica that adds milk does so concurrently. The others have advice of their own. */
-const survivingAdd: Explainer<Crdts> = (cluster, { sentence }) => {
+export const survivingAdd: Explainer<Crdts> = (cluster, { sentence }) => {
   if (!/instead of \[\]: .*each (replica )?added milk/.test(sentence)) return undefined;
   const [remove, ...others] = cluster.operations.filter(({ request }) => request.kind === 'remove');
   if (remove === undefined) return undefined;
@@ -34,7 +32,7 @@ const survivingAdd: Explainer<Crdts> = (cluster, { sentence }) => {
 };
 
 /** The handler that crashed had changed the disk, so the one that first saved the write is not to blame. */
-const lostInLaterSave: Explainer<Crdts> = (cluster, violation) => {
+export const lostInLaterSave: Explainer<Crdts> = (cluster, violation) => {
   if (violation.kind !== 'invariant' || violation.rule !== logsOnlyGrow.rule) return undefined;
   const start = cluster.acts.find(({ event }) => event === violation.event);
   if (start?.kind !== 'started') return undefined;
@@ -48,14 +46,3 @@ const lostInLaterSave: Explainer<Crdts> = (cluster, violation) => {
     advice: `Look at the disk after #${crash.event}. If the lost entry is not there, that handler saves in several steps: write the tentative and the committed writes, and then sync once. If it is there, onStart does not read it.`,
   };
 };
-
-const EXPLAINERS = new Map([
-  ['B13', [survivingAdd]],
-  ['F6', [sentBeforeSaved, lostInLaterSave]],
-]);
-
-/** The other tests stay the same objects, so the record of failures does not run them again when this file changes. */
-export const testsWithLostUpdates: readonly LabTest[] = testsWithCauses.map((test) => {
-  const explainers = EXPLAINERS.get(test.id);
-  return explainers === undefined ? test : explainedTest(test, ...explainers);
-});

@@ -1,17 +1,15 @@
 // Finds a node that sends too rarely, or to the wrong peers, in a test whose time for gossip has run out. No verdict depends on it.
 
-import { explainedTest, type Explainer, type LabTest } from '@netsplit/harness';
+import type { Explainer } from '@netsplit/harness';
 import type { Crdts } from '../../contract.ts';
 import { GOSSIP_MS, SETTLE_MS, tierOf } from '../../given.ts';
-import { explainedTests } from '../explained-tests.ts';
-import { missingReply } from './missing-reply.ts';
 
 const OUT_OF_TIME = /^after \d+ ms of gossip/;
 /** In F3, a write and its commit cross four links. Longer rounds than this may not leave the time for that. */
 const SLOW_MS = SETTLE_MS / 4;
 
 /** Speaks only if each node still has regular rounds, and all of them are slow. */
-const slowRounds: Explainer<Crdts> = (cluster, { sentence }) => {
+export const slowRounds: Explainer<Crdts> = (cluster, { sentence }) => {
   if (!OUT_OF_TIME.test(sentence)) return undefined;
   let shortestMs = Infinity;
   for (const node of cluster.nodes) {
@@ -30,7 +28,7 @@ const slowRounds: Explainer<Crdts> = (cluster, { sentence }) => {
 };
 
 /** A phone or a gateway has long tried only links that are cut. These tests allow five times `SETTLE_MS`. */
-const untriedLink: Explainer<Crdts> = (cluster, { sentence }) => {
+export const untriedLink: Explainer<Crdts> = (cluster, { sentence }) => {
   if (!OUT_OF_TIME.test(sentence)) return undefined;
   const spanMs = 4 * SETTLE_MS;
   const sent = cluster.sent(({ atMs }) => atMs > cluster.nowMs - spanMs);
@@ -53,17 +51,3 @@ const untriedLink: Explainer<Crdts> = (cluster, { sentence }) => {
   }
   return undefined;
 };
-
-const EXPLAINERS = new Map([
-  ['D1', untriedLink],
-  ['D3', missingReply],
-  ['D5', untriedLink],
-  ['D10', untriedLink],
-  ['F3', slowRounds],
-]);
-
-/** The other tests stay the same objects, so the record of failures does not run them again when this file changes. */
-export const testsWithCauses: readonly LabTest[] = explainedTests.map((test) => {
-  const explainer = EXPLAINERS.get(test.id);
-  return explainer === undefined ? test : explainedTest(test, explainer);
-});
