@@ -14,12 +14,15 @@ command -v gh >/dev/null || { echo "Install GitHub's command first: https://cli.
 
 mkdir -p "$FOLDER"
 TIMES=$FOLDER-times.csv
+earlier=
+[ ! -f "$TIMES" ] || earlier=$(cat "$TIMES")
 # If this run breaks off, new code must not be graded with old times.
 rm -f "$TIMES"
 echo 'student,handed in' > "$TIMES.partial"
 missing=()
 while read -r student || [ -n "$student" ]; do
   student=${student%$'\r'}
+  student=${student#$'\xef\xbb\xbf'}
   [ -n "$student" ] || continue
   [[ $student =~ ^[A-Za-z0-9_-]+$ ]] || { echo "This is no name on GitHub: $student" >&2; exit 2; }
   repository=$TEMPLATE-$student
@@ -45,9 +48,22 @@ while read -r student || [ -n "$student" ]; do
   fi
   echo "$student,$pushed" >> "$TIMES.partial"
 done < "$2"
+# A clone that the list leaves out is graded, too. It was not fetched, so its time stays.
+untimed=()
+for clone in "$FOLDER/${TEMPLATE#*/}"-*/; do
+  [ -d "$clone" ] || continue
+  student=${clone#"$FOLDER/${TEMPLATE#*/}-"}
+  student=${student%/}
+  grep -qi -- "^$student," "$TIMES.partial" ||
+    grep -i -- "^$student," <<<"$earlier" >> "$TIMES.partial" ||
+    untimed+=("$student")
+done
 mv "$TIMES.partial" "$TIMES"
 echo "The hand-ins are in $FOLDER, and their times in $TIMES"
 if [ "${#missing[@]}" -gt 0 ]; then
   echo "The repositories of these students cannot be read, so they count as having handed in nothing: ${missing[*]}" >&2
-  exit 1
 fi
+if [ "${#untimed[@]}" -gt 0 ]; then
+  echo "These clones have no time, so they count as handed in on time. Collect them, too, or move them away: ${untimed[*]}" >&2
+fi
+[ "$((${#missing[@]} + ${#untimed[@]}))" -eq 0 ]

@@ -12,6 +12,7 @@ command -v gh >/dev/null || { echo "Install GitHub's command first: https://cli.
 
 while read -r student || [ -n "$student" ]; do
   student=${student%$'\r'}
+  student=${student#$'\xef\xbb\xbf'}
   [ -n "$student" ] || continue
   [[ $student =~ ^[A-Za-z0-9_-]+$ ]] || { echo "This is no name on GitHub: $student" >&2; exit 2; }
   repository=$TEMPLATE-$student

@@ -92,6 +92,19 @@ describe.skipIf(process.platform === 'win32')('a course in plain GitHub reposito
     ]);
   });
 
+  it('keeps the times of students whom a later list leaves out, or names them', () => {
+    const times = join(dir, 'raft-submissions-times.csv');
+    writeFileSync(join(dir, 'one.txt'), '\uFEFFalice\r\n');
+    const collect = () => run('collect.sh', 'your-org/raft', 'one.txt', 'raft-submissions');
+    expect(collect().status).toBe(0);
+    expect(readHandInFacts(times)).toMatchObject([{ name: 'alice' }, { name: 'bob' }]);
+    rmSync(times);
+    expect(collect()).toMatchObject({
+      status: 1,
+      stderr: expect.stringMatching(/no time.*: bob\n/),
+    });
+  });
+
   it('goes on after a student without a repository, and leaves no old times if it breaks off', () => {
     writeFileSync(join(dir, 'more.txt'), 'dora\nalice\n');
     const collect = () => run('collect.sh', 'your-org/raft', 'more.txt', 'more');
