@@ -159,5 +159,14 @@ test.skipIf(process.platform === 'win32' || spawnSync('zip', ['-v']).status !== 
     expect(refused.stderr).toMatch(/The autograder (would|may) fail[^]*parts\.G/);
     // Uncommitted changes of a lab may be the cause, so they make it a warning.
     expect(refused.status).toBe(refused.stderr.includes('not committed') ? 0 : 2);
+    // Gradescope gives the due date.
+    writeFileSync(join(dir, 'late.json'), JSON.stringify({ netsplitRubric: 1, late: RUBRIC.late }));
+    const packed = spawnSync('bash', [join(CONTAINERS, 'pack.sh'), 'first-contact', zip], {
+      cwd: dir,
+      env: { ...process.env, NETSPLIT_RUBRIC: 'late.json' },
+      encoding: 'utf8',
+    });
+    expect(packed.stderr).not.toContain('due date');
+    expect(packed.status).toBe(0);
   },
 );

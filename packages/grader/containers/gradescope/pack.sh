@@ -57,9 +57,13 @@ check_settings() {
   [ -z "${NETSPLIT_TESTS:-}" ] || options+=(--tests "$NETSPLIT_TESTS")
   [ -z "${NETSPLIT_RUBRIC:-}" ] || options+=(--rubric "$(folder "$(dirname "$NETSPLIT_RUBRIC")")/${NETSPLIT_RUBRIC##*/}")
   [ -z "$HIDDEN" ] || options+=(--hidden "$PACK/hidden")
+  # Gradescope gives a due date, which a late policy needs.
+  echo '{"created_at":"2000-01-01T00:00:00Z","assignment":{"due_date":"2999-01-01T00:00:00Z"},"users":[]}' > "$PACK/metadata.json"
+  options+=(--metadata "$PACK/metadata.json")
   mkdir "$PACK/empty"
   said=$(cd "$ROOT" && node packages/cli/bin/netsplit.mjs grade "${options[@]}" 2>&1 >/dev/null) || code=$?
   rmdir "$PACK/empty"
+  rm "$PACK/metadata.json"
   if [ "$code" -le 1 ] && [ -n "${NETSPLIT_LANGUAGES:-}" ]; then
     # With an empty submission, languages would need the jail. The help comes after their check.
     said=$(cd "$ROOT" && node packages/cli/bin/netsplit.mjs grade --languages "$NETSPLIT_LANGUAGES" --help 2>&1 >/dev/null) || code=$?

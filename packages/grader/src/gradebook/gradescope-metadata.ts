@@ -63,12 +63,13 @@ export function readGradescopeMetadata(file: string): GradescopeMetadata {
   };
 }
 
-/** Empty for a student with the common due date. */
+/** Empty for a student with the common due date. An earlier one may still be later than the rubric's. */
 function extensionOf(
   own: string | null | undefined,
   usual: string | null | undefined,
 ): Pick<Student, 'extension'> {
   const at = isoOf(own ?? '');
-  const isLater = at !== undefined && Date.parse(at) > Date.parse(isoOf(usual ?? '') ?? '');
-  return isLater ? { extension: { kind: 'until', at } } : {};
+  const common = isoOf(usual ?? '');
+  const isOwn = at !== undefined && common !== undefined && Date.parse(at) !== Date.parse(common);
+  return isOwn ? { extension: { kind: 'until', at } } : {};
 }

@@ -180,6 +180,15 @@ describe('Gradescope’s metadata of one submission', () => {
     expect(students[1]).not.toHaveProperty('extension');
   });
 
+  it('keeps an own due date before that of the class, because the rubric may have an earlier one', () => {
+    const { students } = read({
+      created_at: '2026-10-28T12:00:00Z',
+      assignment: { due_date: '2026-11-02T23:59:00Z' },
+      users: [{ name: 'Emmy', assignment: { due_date: '2026-10-29T23:59:00Z' } }],
+    });
+    expect(students).toMatchObject([{ extension: { at: '2026-10-29T23:59:00.000Z' } }]);
+  });
+
   it('needs nothing but the student', () => {
     const created_at = '2018-07-01T14:22:32-07:00';
     expect(read({ created_at, users: [{ name: 'A' }, { id: 7 }] }).students).toMatchObject([
