@@ -142,6 +142,19 @@ describe.sequential('a class that is graded', () => {
     expect(await report({ cap: 6 })).not.toContain('earns only');
   });
 
+  test.each([
+    [
+      { parts: { B: { points: 20 } }, tests: { Z1: { extraCredit: true } } },
+      'The 20 points of part B',
+    ],
+    [{ parts: { B: { points: 50 } }, hiddenPoints: 0 }, 'The 50 points of part B'],
+    [{ parts: { B: { points: 5, extraCredit: true } }, outOf: 100, cap: 105 }, 'before "outOf"'],
+  ])('warns of a rubric whose numbers have no effect: %j', async (rules, warning) => {
+    writeFileSync(join(dir, 'odd.json'), JSON.stringify({ netsplitRubric: 1, ...rules }));
+    const options = [...OUT, '--to', 'elsewhere', '--rubric', 'odd.json', '--no-similar'];
+    expect((await typed({ dir }, 'grade', 'report', ...options)).stdout).toContain(warning);
+  });
+
   test('warns that a due date has no effect on hand-ins without a time', async () => {
     const warning = 'Hand-ins that count as in time, because their time is unknown: 1.';
     const report = async (...more: string[]) =>
