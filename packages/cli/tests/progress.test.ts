@@ -45,6 +45,18 @@ describe('a student’s progress', () => {
     expect((await typed(lab, 'test', 'B1')).stdout).toContain('Solved on seed 1.');
   });
 
+  test('does not take a change of the given code for one of the student', async () => {
+    const lab = new LoneLab();
+    lab.solve();
+    lab.write('given.ts', 'export const MOST = 2;');
+    lab.write('src/index.ts', `import '../given.ts';\n${lab.read('src/index.ts')}`);
+    await typed(lab, 'test', 'A1');
+    lab.write('given.ts', 'export const MOST = 3;');
+    // A checkout gives a file a new time.
+    lab.write('src/index.ts', lab.read('src/index.ts'));
+    expect((await typed(lab, 'course')).stdout).not.toContain('Your code of');
+  });
+
   test('warns of changed code until every test has run on it', async () => {
     const lab = new LoneLab();
     const warning = /Your code of .* has changed since its tests passed/;

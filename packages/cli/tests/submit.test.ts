@@ -30,6 +30,14 @@ test('submit does not write its archive over another file', async () => {
   expect(lab.read('notes.md')).toBe('mine');
 });
 
+test('submit says that --out names a folder', async () => {
+  const lab = new LoneLab();
+  lab.solve();
+  const { exitCode, trouble } = await typed(lab, 'submit', '.', '--out', '.');
+  expect(trouble?.message).toContain('is a folder');
+  expect(exitCode).toBe(3);
+});
+
 test('submit refuses the program of another lab', async () => {
   const lab = new LoneLab();
   await typed(lab, 'new', 'python', '.', '--dir', 'mine');

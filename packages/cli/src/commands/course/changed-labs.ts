@@ -17,8 +17,12 @@ export async function sayChangedLabs(
     const progress = desk.progressOf(lab).read();
     const isSolved = isAllSolved(lab, { desk });
     // The lines of an unfinished lab tell of earlier tests themselves.
-    const isOutdated = isSolved && solvedToday(lab, progress)?.outdated !== undefined;
-    const tests = isOutdated ? [] : await passedOnOtherCode(lab, progress);
+    const { outdated = [] } = solvedToday(lab, progress) ?? {};
+    const isOutdated = isSolved && outdated.length > 0;
+    // The hash of code includes the given code, so an update of the lab changes it too.
+    const tests = isOutdated
+      ? []
+      : (await passedOnOtherCode(lab, progress)).filter((id) => !outdated.includes(id));
     if (!isOutdated && tests.length === 0) continue;
     if (isSolved) changed.push(lab);
     const which = isSolved ? 'its tests' : count(tests.length, 'test');

@@ -58,6 +58,8 @@ const GZIP = Buffer.from([0x1f, 0x8b]);
 /** @throws {InputError} if the archive would replace a file that is no archive */
 export function refuseToOverwrite(archive: string): void {
   const found = statSync(archive, { throwIfNoEntry: false });
+  if (found?.isDirectory() === true)
+    throw new InputError(`${archive} is a folder.`, '--out names the archive: --out mine.tar.gz');
   if (found?.isFile() !== true || found.size === 0) return;
   if (readFileSync(archive).subarray(0, GZIP.length).equals(GZIP)) return;
   throw new InputError(
