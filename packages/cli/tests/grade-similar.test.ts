@@ -68,10 +68,13 @@ test('reads the fingerprints in a folder, and names a folder that has nothing to
 });
 
 test('--keep replaces the fingerprints of the same class, and not those of another', async () => {
-  const keep = (folder: string) =>
-    typed({ dir }, 'grade', 'similar', folder, ...LAB, '--keep', 'once.jsonl');
+  const keep = (folder: string, ...more: readonly string[]) =>
+    typed({ dir }, 'grade', 'similar', folder, ...LAB, '--keep', 'once.jsonl', ...more);
   await keep('last-year');
-  expect(await keep('last-year')).toMatchObject({ exitCode: 0 });
+  expect((await keep('last-year')).stdout).toContain('once.jsonl has the fingerprints');
+  expect((await keep('last-year', '--term', '2027')).trouble?.message).toContain('term last-year');
+  const page = await typed({ dir }, 'grade', 'similar', 'class', ...LAB, '--out', 'once.jsonl');
+  expect(page.trouble?.message).toContain('--out names a page');
   expect((await keep('class')).trouble?.message).toContain('other students');
   expect(readFileSync(join(dir, 'once.jsonl'), 'utf8')).toContain('zoe');
 });

@@ -56,7 +56,7 @@ export function studentPage(
     <main class="narrow">
       ${hero(grade, rubric)} ${warnings(grade, unrun, round)}
       ${partsOf(tests, titles, rubric, unrun === undefined)} ${commentsOf(grade, timeZone)}
-      ${section('How the score came about', stepsOf(grade))}
+      ${isOfOtherVariant(grade) ? undefined : section('How the score came about', stepsOf(grade))}
       ${unrun === undefined ? failuresOf(tests, round, stories) : undefined}
       ${round.isExam ? undefined : mistakesOf(grade)} ${passedOf(tests)}
       ${attemptsOf(grade, timeZone)} ${proofOf(grade, isAnonymous)}

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { changesSinceReports, writeReports } from '../../src/index.ts';
+import { variantProblem } from '../../src/intake/variant.ts';
 import { book, decision, handIn, verdicts } from '../gradebook/a-class.ts';
 
 type Rubric = NonNullable<Parameters<typeof book>[0]>['rubric'];
@@ -31,6 +32,18 @@ test('a late copy of the same code is not taken for a changed time', async () =>
   const times = ['2026-10-01T00:00:00Z', '2026-10-09T00:00:00Z'];
   expect(await whyFallen(times, { counts: 'best' }, { counts: 'best', outOf: 3 })).toEqual([
     '6 → 3 (the round was worth 6, and is worth 3)',
+  ]);
+});
+
+test('a student who has no score any more is not said to have 0', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'netsplit-earlier-'));
+  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  const problem = variantProblem({ handout: { variant: 'spring' } }, 'autumn');
+  const handIns = [handIn('ada', { submission: '', problem })];
+  const decisions = [decision(1, { kind: 'override', student: 'ada', data: { points: 5 } })];
+  await writeReports(folder, book({ handIns, decisions }));
+  expect(changesSinceReports(folder, book({ handIns })).fallen).toMatchObject([
+    { why: '5 → no score. The import files leave the student out, so an uploaded 5 stays' },
   ]);
 });
 

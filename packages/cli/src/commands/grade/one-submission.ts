@@ -179,6 +179,9 @@ async function ofThisVariant(
   const submission = await takeIn(path, lab).catch(() => undefined);
   const problem = variantProblem(submission, handout?.variant, handout?.variantKey);
   if (problem !== undefined)
-    throw new InputError(problem, 'Run the command in the folder of the staff’s copy.');
+    throw new InputError(
+      problem,
+      'Run the command in the folder of the staff’s copy. If this is that copy, the student worked in another one: ask for the code in this term’s course.',
+    );
   return submission ?? path;
 }

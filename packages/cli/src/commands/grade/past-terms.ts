@@ -45,7 +45,7 @@ export async function fingerprintsIn(
 }
 
 /**
- * A file of fingerprints may be all that is left of its term. So only the same class replaces it: one with most of its students.
+ * A file of fingerprints may be all that is left of its term. So only the same class replaces it: one with most of its students, and no other `--term`.
  *
  * @throws {InputError}
  */
@@ -53,6 +53,7 @@ export async function expectReplaceable(
   file: string,
   lab: string,
   submissions: readonly Compared[],
+  term: string | undefined,
 ): Promise<void> {
   if (!existsSync(file) || statSync(file).size === 0) return;
   const refuse = (why: string): never => {
@@ -65,6 +66,9 @@ export async function expectReplaceable(
     if (!(error instanceof InputError)) throw error;
     return refuse(error.message);
   });
+  const [{ term: keptTerm } = {}] = kept;
+  if (term !== undefined && keptTerm !== undefined && keptTerm !== term)
+    refuse(`${file} has the fingerprints of term ${keptTerm}.`);
   const authorOf = ({ student, group }: Compared): string => group ?? student;
   const authors = new Set(submissions.map(authorOf));
   const gone = kept.filter((one) => !authors.has(authorOf(one)));

@@ -40,7 +40,7 @@ export function defineSimilar(grade: Command, context: Context, finish: Finish):
     .option('--roster <file>', 'the students and their teams: members of a team are not paired')
     .option(
       '--past <path...>',
-      'past terms: archives of submissions, files that --keep made, or folders of either',
+      'past terms: a folder or archive of submissions for each, files that --keep made, or a folder of such files',
     )
     .option(
       '--least <percent>',
@@ -92,9 +92,12 @@ async function similar(
       'Give each term a file of its own.',
     );
   }
+  if (/\.jsonl$/i.test(options.out ?? '')) {
+    throw new UsageError('--out names a page, not a file of fingerprints.', 'For those: --keep');
+  }
   const submissions = await collected.folders(folders.map(inCwd), undefined, roster);
   if (options.keep !== undefined)
-    await expectReplaceable(inCwd(options.keep), lab.name, submissions);
+    await expectReplaceable(inCwd(options.keep), lab.name, submissions, options.term);
   const past: Compared[] = [];
   for (const path of options.past ?? [])
     past.push(...(await collected.past(inCwd(path), (note) => terminal.aside(note))));
@@ -120,6 +123,8 @@ async function similar(
   terminal.say(
     `\n${desk.shown(page)} has the passages side by side. (${formatDuration(performance.now() - began)})`,
   );
+  if (options.keep !== undefined)
+    terminal.say(`${options.keep} has the fingerprints of this term.`);
   terminal.answer({ ...found, page, refused: collected.refused });
   return ExitCode.ok;
 }
@@ -151,7 +156,10 @@ class Collected {
       ...(await this.folders([path], basename(path))),
       ...(isFolder ? await fingerprintsIn(path, name, onNote) : []),
     ];
-    if (found.length === 0) onNote(`${path} has no submission and no fingerprints of ${name}.`);
+    if (found.length === 0)
+      onNote(
+        `${path} has no submission and no fingerprints of ${name}. Give --past the folder or archive of each term itself.`,
+      );
     return found;
   }
 
