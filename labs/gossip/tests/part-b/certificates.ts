@@ -44,41 +44,52 @@ function hasDeleted(cluster: Replicas, node: NodeId): boolean {
   return lastChange(cluster, node, 'tea')?.data.value === null;
 }
 
+const ENDS = [
+  { endMs: ACTIVE_MS, when: 'after its time' },
+  { endMs: ACTIVE_MS + DORMANT_MS, when: 'when even its dormant time was over' },
+] as const;
+
 const lateCertificateCancels = labTest<AntiEntropy>({
   id: 'B15',
   title: 'a certificate that arrives after its time still cancels an older item',
   reading: DORMANT,
   guide:
-    'First take the certificate in the place of the older item, like any newer entry. Then look whether its time is over, and put it aside. A wanted key may have no entry any more: leave it out of your answer.',
+    'First take the certificate in the place of the older item, like any newer entry, however late it is. Then look whether its time is over, and put it aside. A wanted key may have no entry any more: leave it out of your answer.',
   run: async (subject, { seed }) => {
-    const cluster = await allHaveTea(subject, 2, seed);
-    const atMs = cluster.nowMs;
-    const byMs = ACTIVE_MS + cycles(2);
-    cluster.inject({ kind: 'rule', atMs, from: 's1', message: 'update', verdict: 'delay', byMs });
-    cluster.request('s1', remove('tea'));
-    await cluster.runFor(cycles(1));
-    // Without further contacts, no old copy can awaken the certificate.
-    for (const node of cluster.nodes) dropContactsOf(cluster, node);
-    await cluster.runFor(byMs + cycles(1));
-    const late = cluster.need(
-      cluster.delivered((act) => act.atMs > atMs + byMs && act.message.kind === 'update')[0],
-      's1 deleted "tea", and did not send s2 the certificate in the next cycle',
-    );
-    const value = await read(cluster, 's2', 'tea');
-    cluster.expect(
-      value === null,
-      `the certificate of "tea" came to s2 after its time, and s2 still finds ${text(value)}`,
-      late,
-    );
-    cluster.expect(
-      hasDeleted(cluster, 's2'),
-      'the certificate of "tea" came to s2 after its time. s2 finds nothing now, and did not output that change',
-      late,
-      "A late certificate that cancels an item changes the version of its key, like any newer entry. Call output('changed', …) before you put the certificate aside.",
-    );
+    for (const end of ENDS) await cancelLate(await allHaveTea(subject, 2, seed), end);
     await wantADormantCertificate(pair(subject));
   },
 });
+
+async function cancelLate(
+  cluster: Replicas,
+  { endMs, when }: (typeof ENDS)[number],
+): Promise<void> {
+  const atMs = cluster.nowMs;
+  const byMs = endMs + cycles(2);
+  cluster.inject({ kind: 'rule', atMs, from: 's1', message: 'update', verdict: 'delay', byMs });
+  cluster.request('s1', remove('tea'));
+  await cluster.runFor(cycles(1));
+  // Without further contacts, no old copy can awaken the certificate.
+  for (const node of cluster.nodes) dropContactsOf(cluster, node);
+  await cluster.runFor(byMs + cycles(1));
+  const late = cluster.need(
+    cluster.delivered((act) => act.atMs > atMs + byMs && act.message.kind === 'update')[0],
+    's1 deleted "tea", and did not send s2 the certificate in the next cycle',
+  );
+  const value = await read(cluster, 's2', 'tea');
+  cluster.expect(
+    value === null,
+    `the certificate of "tea" came to s2 ${when}, and s2 still finds ${text(value)}`,
+    late,
+  );
+  cluster.expect(
+    hasDeleted(cluster, 's2'),
+    `the certificate of "tea" came to s2 ${when}. s2 finds nothing now, and did not output that change`,
+    late,
+    "A late certificate that cancels an item changes the version of its key, like any newer entry. Call output('changed', …) before you put the certificate aside.",
+  );
+}
 
 /** s2 wants a certificate between two items, and s1 hears that when the certificate is dormant. The invariants check what s1 answers. */
 async function wantADormantCertificate(cluster: Replicas): Promise<void> {

@@ -7,6 +7,7 @@ import { RULES_OF_REPLICAS } from '../replica-rules.ts';
 import { lastChange, replicas, write } from '../replicas.ts';
 import { cycles } from '../sites.ts';
 import { mixAnUpdate } from './mixed-update.ts';
+import { exchangeInOneContact } from './one-contact.ts';
 
 /** All of so many sites draw different partners less than once in ten million runs. */
 const SITES = 20;
@@ -53,5 +54,6 @@ export const manyCallers = labTest<AntiEntropy>({
       }
     }
     await mixAnUpdate(subject);
+    await exchangeInOneContact(subject);
   },
 });

@@ -11,8 +11,9 @@ import {
 import type { Aggregation, AntiEntropy, Gossip } from '../../contract.ts';
 import type { Manner } from '../../given.ts';
 import { aggregators, newTransfers } from '../aggregators.ts';
+import { compareAfterAQuietTime } from '../part-b/quiet-time.ts';
 import { replicas, write, type Replicas } from '../replicas.ts';
-import { cycles, isRumour, sites } from '../sites.ts';
+import { cycles, isRumour, learnings, sites, type Sites } from '../sites.ts';
 
 const SITES = 4;
 /** A site misses one of its three peers with a probability of (2/3) to this power: 3e-11. */
@@ -102,6 +103,23 @@ async function tellItTwice(subject: Subject<Gossip>, seed: number): Promise<void
     pairs.at(-1)?.at(-1),
     'Draw each partner from all peers, also from those that you have told the rumour: sample(this.random, this.peers, 1). The tables of the paper count those contacts, too.',
   );
+  expectSomeToldBackAtOnce(cluster);
+}
+
+/** More than 60 rumours reach a site that tells them on. Right code fails this check with a probability below 1e-10. */
+function expectSomeToldBackAtOnce(cluster: Sites): void {
+  const contacts = cluster.sent(isRumour);
+  const firsts = learnings(cluster).flatMap(({ node, event, data }) => {
+    const [heard] = cluster.delivered((act) => act.event === event);
+    const first = contacts.find((act) => act.node === node && act.message.rumour === data.rumour);
+    return heard === undefined || first === undefined ? [] : [{ teller: heard.from, first }];
+  });
+  cluster.expect(
+    firsts.some(({ teller, first }) => first.to === teller),
+    `${firsts.length} times a site heard a new rumour, and its first partner was never the site that had told it. With random draws from ${SITES - 1} peers, that happens about ${Math.round(firsts.length / (SITES - 1))} times`,
+    firsts.at(-1)?.first,
+    'Draw the first partner from all peers, too, also from the one that has just told you the rumour: sample(this.random, this.peers, 1). The tables of the paper count those contacts, too.',
+  );
 }
 
 export const partnersOfRumours: LabTest = labTest<Gossip>({
@@ -151,6 +169,7 @@ export const partnersOfReplicas: LabTest = labTest<AntiEntropy>({
       busy,
       'Each site wrote in each cycle, so each contact found a difference. Draw the next partner anew from all peers, whatever the last contact found: sample(this.random, this.peers, 1).',
     );
+    await compareAfterAQuietTime(subject);
   },
 });
 
