@@ -7,6 +7,7 @@ import { broadcast, delivered, names, nodes, NODES, reached, type Group } from '
 import { whyMissing } from '../causes/missing-text.ts';
 import { PUNCTUATED } from '../several-parts/punctuated.ts';
 import { missATextOnABusyLink } from './busy-link.ts';
+import { missALateFirstText } from './late-start.ts';
 import { missOneTextAfterAnother } from './many-repairs.ts';
 
 const REPAIR = { work: 'leitao-2007', section: 'Fault Tolerance and Tree Repair' };
@@ -109,6 +110,7 @@ const aLongCutIsMadeUp = labTest<TreeBroadcast>({
     for (const away of ['b1', `b${NODES}`]) await comeBackToMany(subject, seed, away);
     await missATextOnABusyLink(subject, seed);
     await missOneTextAfterAnother(subject, seed);
+    await missALateFirstText(subject, seed);
   },
 });
 
