@@ -968,6 +968,28 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
     ['aggregator.ts', "this.disk.write('epoch', epoch);", 'if (epoch > 1) $&'],
   ],
   [
+    'an old transfer whose number is remembered',
+    'D20',
+    /for the first time, and shows the same mass.*Do not remember the number/,
+    ['aggregator.ts', 'if (epoch < this.epoch)', '$& this.added.set(from, number); $&'],
+  ],
+  [
+    'a weight that outlasts its epoch',
+    'D7',
+    /had to join epoch 2, and then output a wrong weight/,
+    ['aggregator.ts', 'this.weight = 1;', 'this.weight ||= 1;'],
+  ],
+  [
+    'an answer that a rumour wipes out',
+    'A6',
+    /also heard the rumour again.*nor the stored answer/,
+    [
+      'rumour-site.ts',
+      'this.learn(rumour, message.manner);',
+      "$& const hot = this.hot.get(rumour); if (hot?.contact === 'useful') hot.contact = 'unanswered';",
+    ],
+  ],
+  [
     'an answer that stays useful',
     'A3',
     /one useful contact does not make the later ones useful/,

@@ -4,6 +4,7 @@ import type { Aggregation, AggregatorOutputs } from '../contract.ts';
 import { measurement, type AggregatorMessage, type Transfer } from '../given.ts';
 import { whyNotJoined } from './causes/failed-join.ts';
 import { whyWaiting } from './causes/waiting-transfer.ts';
+import { whyWrongAfter } from './causes/wrong-arrival.ts';
 
 type Mass = AggregatorOutputs['holds'];
 type Report = ReportOf<Aggregation>;
@@ -318,6 +319,20 @@ function leave(
       'A retry keeps the number of its transfer. With a new number, the receiver cannot tell that it is a copy, and adds the mass twice.',
     );
   }
+  const old = [...sent].find(
+    ([name, one]) =>
+      name.startsWith(`${node} `) &&
+      one.transfer.epoch < epoch &&
+      one.to === to &&
+      isSameMass({ ...one.transfer, epoch }, transfer),
+  )?.[1];
+  if (old !== undefined) {
+    return report(
+      `${node} sent ${to} the mass of its transfer ${old.transfer.number} of epoch ${old.transfer.epoch} again, as a transfer of epoch ${epoch}`,
+      undefined,
+      'Forget all waiting transfers when you join an epoch. Their mass belongs to the old one.',
+    );
+  }
   report(
     `${node} had a sum of ${mass.sum + sum} with a weight of ${mass.weight + weight}, and sent ${sum} with ${weight}: half of each is the rule`,
     undefined,
@@ -353,10 +368,8 @@ function compare(
     return report(`${node} has not said what it holds: output('holds', …) in onStart`);
   }
   if (isSameMass(shown, mass)) return;
-  const cause =
-    last?.isJoin === true && last.act.kind === 'delivered'
-      ? whyNotJoined(acts, last.act)
-      : undefined;
+  const why = last?.isJoin === true ? whyNotJoined : whyWrongAfter;
+  const cause = last?.act.kind === 'delivered' ? why(acts, last.act) : undefined;
   report(
     `${node} says that it holds ${massText(shown)}. By its messages, it should hold ${massText(mass)}${cause === undefined ? '' : `. ${cause.sentence}`}`,
     last?.act,

@@ -1,8 +1,9 @@
 import { clusterProperty, labTest, linkFaults, oneWayCuts, partitions } from '@netsplit/harness';
-import { requests, scene, type LabTest, type Subject } from '@netsplit/harness';
+import { explainedTest, requests, scene, type LabTest, type Subject } from '@netsplit/harness';
 import fc from 'fast-check';
 import type { Gossip, Tell } from '../contract.ts';
 import { cycleAt, CYCLE_MS, type Manner } from '../given.ts';
+import { besideTheContacts } from './causes/beside-the-contacts.ts';
 import { mixLateAndTimelyFeedback } from './part-a/late-feedback.ts';
 import { cycles, isFeedback, isQuiet, isRumour, learnings, mannerText, sites } from './sites.ts';
 import { feedbackIsOfTheCyclesStart, heardFromSomebody } from './rumour-rules.ts';
@@ -262,9 +263,10 @@ const everyRumourEnds = clusterProperty<Gossip>({
     );
     if (hot === undefined) return;
     const { node, data, atMs } = hot;
-    const last = cluster
+    const contacts = cluster
       .sent(isRumour)
-      .findLast((act) => act.node === node && act.message.rumour === data.rumour);
+      .filter((act) => act.node === node && act.message.rumour === data.rumour);
+    const last = contacts.at(-1);
     const learned = `${node} learned "${data.rumour}" at ${atMs} ms`;
     cluster.expect(
       last !== undefined && last.atMs >= cluster.nowMs - cycles(2),
@@ -272,7 +274,21 @@ const everyRumourEnds = clusterProperty<Gossip>({
       cluster.acts.findLast((act) => act.kind === 'timer' && act.node === node) ?? hot,
       'When a cycle begins, go through all rumours: do not leave that loop at one that is cold or ends. Set the timer again as long as any rumour is hot, and whenever you learn one: it may have stopped. Output tired when you stop spreading a rumour.',
     );
-    cluster.expect(false, `${learned} and still spreads it at ${cluster.nowMs} ms`, hot);
+    const answers = cluster.delivered(
+      ({ node: to, atMs: cameMs, message }) =>
+        to === node &&
+        message.kind === 'feedback' &&
+        message.rumour === data.rumour &&
+        message.cycle === cycleAt(cameMs),
+    );
+    // The invariants have stopped a run with a counter long before.
+    const manner = last?.message.kind === 'rumour' ? ` (${mannerText(last.message.manner)})` : '';
+    cluster.expect(
+      false,
+      `${learned} and still spreads it at ${cluster.nowMs} ms${manner}. Of its ${contacts.length} contacts, ${contacts.length - answers.length} got no answer in their cycle`,
+      hot,
+      'Throw the coin when a cycle begins, for each contact that counts: a blind one, a useless one, and one without an answer in its cycle. Forget the last answer when you make a new contact.',
+    );
   },
   needs: [
     {
@@ -306,5 +322,5 @@ export const partA: readonly LabTest[] = [
   aRumourSpreads,
   feedbackIsHonest,
   interestIsLost,
-  everyRumourEnds,
+  explainedTest(everyRumourEnds, besideTheContacts),
 ];

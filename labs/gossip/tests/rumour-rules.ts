@@ -236,7 +236,7 @@ function otherAnswer(cluster: Sites, node: NodeId, rumour: string, interest: Int
 
 function adviceIfTooSoon({ manner, answer }: Interest): string | undefined {
   if (manner.by === 'coin')
-    return 'Throw the coin only after a contact that counts. With feedback, a useful contact does not count.';
+    return 'Throw the coin only after a contact that counts. With feedback, a useful contact does not count: keep its answer until the next cycle begins.';
   if (manner.counts === 'blind') return undefined;
   if (answer?.knew !== false)
     return 'Keep a counter and the last answer for each rumour. A useful contact sets the counter back to 0. Each other contact adds 1, once, whether it got an answer or not. A late answer adds nothing, and neither does a rumour that you hear again. Lose interest only when the counter has reached k.';

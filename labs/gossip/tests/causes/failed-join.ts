@@ -14,6 +14,9 @@ interface Cause {
 const ADD_IT =
   "After you join, handle the transfer that named the epoch like any other: add it, call output('holds', …) once more, and send the receipt.";
 
+const RESET =
+  'Whichever message makes you join, set both the sum and the weight back: to measurement(this.id) and to 1. If it is a transfer, add its sum and its weight after that, once.';
+
 /** For an arrival that had to make its node join an epoch, and after which the node shows a wrong mass. */
 export function whyNotJoined(acts: readonly Act<Aggregation>[], came: Arrival): Cause | undefined {
   const { node, event, message } = came;
@@ -33,12 +36,27 @@ export function whyNotJoined(acts: readonly Act<Aggregation>[], came: Arrival): 
             "Any message of a later epoch makes a node join that epoch, outdated too. Write and sync the epoch, and start again with your measurement and a weight of 1. Forget waiting transfers and the numbers that you have added, and call output('holds', …).",
         };
   }
-  const isOwn =
-    shown.epoch === message.epoch && shown.sum === measurement(node) && shown.weight === 1;
+  const joined = `At #${event} ${node} had to join epoch ${message.epoch}`;
+  if (shown.epoch !== message.epoch) {
+    return {
+      sentence: `${joined}, and output epoch ${shown.epoch}`,
+      advice:
+        'Join exactly the epoch that the message names, and output your mass after that. Only onStart adds 1 to an epoch.',
+    };
+  }
+  if (shown.sum !== measurement(node) || shown.weight !== 1) {
+    const brought = message.kind === 'transfer' ? message : { sum: 0, weight: 0 };
+    const sum = shown.sum === measurement(node) + brought.sum ? [] : ['sum'];
+    const weight = shown.weight === 1 + brought.weight ? [] : ['weight'];
+    return {
+      sentence: `${joined}, and then output a wrong ${[...sum, ...weight].join(' and ')}`,
+      advice: RESET,
+    };
+  }
   const isAcknowledged = effects.some(
     (act) => act.kind === 'sent' && act.message.kind === 'receipt',
   );
-  if (message.kind !== 'transfer' || !isOwn || !isAcknowledged) return undefined;
+  if (message.kind !== 'transfer' || !isAcknowledged) return undefined;
   const sentence = `At #${event} ${node} joined that epoch and acknowledged transfer ${message.number} of ${came.from}, and its output has only its own mass`;
   const earlier = earlierNumber(acts, came, message.number);
   if (earlier === undefined) return { sentence, advice: ADD_IT };

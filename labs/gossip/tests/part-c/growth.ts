@@ -3,6 +3,7 @@
 import { labTest, type Subject } from '@netsplit/harness';
 import type { TreeBroadcast } from '../../contract.ts';
 import { broadcast, names, nodes } from '../broadcasts.ts';
+import { whyLong, whyTalking } from '../causes/costly-messages.ts';
 
 const GROUP = 9;
 const TEXTS = 240;
@@ -13,24 +14,10 @@ const QUIET_MS = 60_000;
 /** In a square of nine, a node has four neighbours. It may send each of them a digest in each second. */
 const MOST_IDLE = 4;
 
-/** The thrifty class comes second, so its advice is about what it adds. */
+/** The thrifty class comes second, so its mistake is in what it adds. */
 const CLASSES = [
-  {
-    role: 'broadcaster',
-    name: 'Broadcaster',
-    ifGrowing:
-      'Announce texts with a digest, not with a list. Number your own broadcasts 1, 2, 3: each gap adds a range to the digest. Answer a graft with only the texts that the neighbour lacks.',
-    ifTalking:
-      'Without news, one digest a second to one neighbour in turn is enough. Do not answer a digest that has nothing new.',
-  },
-  {
-    role: 'thrifty',
-    name: 'ThriftyBroadcaster',
-    ifGrowing:
-      'Broadcaster passes this check. A batch has only the texts that came since the last one: empty it when you send it. Answer a graft with only the texts that the neighbour lacks.',
-    ifTalking:
-      'Broadcaster passes this check. Send a batch only to a neighbour for which texts wait: an empty batch costs a message, too. Empty the batch when you send it.',
-  },
+  { role: 'broadcaster', name: 'Broadcaster', hint: '' },
+  { role: 'thrifty', name: 'ThriftyBroadcaster', hint: 'Broadcaster passes this check. ' },
 ] as const;
 
 export const nothingGrows = labTest<TreeBroadcast>({
@@ -48,7 +35,7 @@ export const nothingGrows = labTest<TreeBroadcast>({
 async function broadcastAndRest(
   subject: Subject<TreeBroadcast>,
   seed: number,
-  { role, name, ifGrowing, ifTalking }: (typeof CLASSES)[number],
+  { role, name, hint }: (typeof CLASSES)[number],
 ): Promise<void> {
   const cluster = nodes(subject, GROUP, {
     role,
@@ -69,27 +56,29 @@ async function broadcastAndRest(
     return sizes.reduce((sum, size) => sum + size, 0) / sizes.length;
   };
   const [early, late] = [bytesIn(0), bytesIn(3)];
-  const [largest] = cluster
+  const [longest] = cluster
     .sent(({ atMs }) => atMs >= 3 * quarterMs)
-    .map(({ event, message }) => ({ event, bytes: JSON.stringify(message).length }))
-    .toSorted((one, other) => other.bytes - one.bytes)
-    .map(({ event }) => event);
+    .map((act) => ({ act, bytes: JSON.stringify(act.message).length }))
+    .toSorted((one, other) => other.bytes - one.bytes);
+  const { act } = cluster.need(longest, `in the last ${quarterMs} ms no ${name} sent a message`);
+  const long = whyLong(cluster, act);
   cluster.expect(
     late <= MOST_GROWTH * early,
-    `with ${TEXTS / 4} texts a message of ${name} had ${Math.round(early)} bytes on average, with ${TEXTS} texts ${Math.round(late)}: it must not grow with what was sent before`,
-    largest,
-    ifGrowing,
+    `with ${TEXTS / 4} texts a message of ${name} had ${Math.round(early)} bytes on average, with ${TEXTS} texts ${Math.round(late)}: it must not grow with what was sent before. ${long.sentence}`,
+    act,
+    hint + long.advice,
   );
   // First let the nodes repair the latest losses.
   await cluster.runFor(QUIET_MS);
   const fromMs = cluster.nowMs;
   await cluster.runFor(QUIET_MS);
-  const talk = cluster.sent(({ atMs }) => atMs > fromMs).length;
-  const each = talk / GROUP / (QUIET_MS / 1000);
+  const talk = cluster.sent(({ atMs }) => atMs > fromMs);
+  const talking = whyTalking(cluster, talk);
+  const each = talk.length / GROUP / (QUIET_MS / 1000);
   cluster.expect(
     each <= MOST_IDLE,
-    `for a minute nothing was broadcast, and each ${name} sent ${each.toFixed(1)} messages a second: without news the limit is ${MOST_IDLE}, one a second to each neighbour`,
+    `for a minute nothing was broadcast, and each ${name} sent ${each.toFixed(1)} messages a second: without news the limit is ${MOST_IDLE}, one a second to each neighbour. ${talking.sentence}`,
     cluster.sent().at(-1),
-    ifTalking,
+    hint + talking.advice,
   );
 }

@@ -44,9 +44,14 @@ async function loseEachAnswer(subject: Subject<Aggregation>): Promise<void> {
   const held = cluster
     .outputs('holds')
     .findLast(({ node, event }) => node === 'n2' && event < (ignored?.event ?? 0));
+  const before = old.findLast(({ event }) => event < (ignored?.event ?? 0));
+  const earlier =
+    before === undefined
+      ? ''
+      : `. It had answered the one before, ${before.event > (held?.event ?? 0) ? 'in the same' : 'in its last'} epoch (#${before.event})`;
   cluster.expect(
     ignored === undefined,
-    `n2 was in epoch ${held?.data.epoch}, got a transfer of epoch ${ignored?.message.epoch}, and did not answer with outdated`,
+    `n2 was in epoch ${held?.data.epoch}, got a transfer of epoch ${ignored?.message.epoch}, and did not answer with outdated${earlier}`,
     ignored,
   );
 }
