@@ -51,12 +51,14 @@ export function studentPage(
 ): string {
   const tests = reportedTests(grade, 'student');
   const unrun = whyUnrun(grade);
+  const hasScore = !isOfOtherVariant(grade);
   const timeZone = rubric?.timeZone;
   const body = html`${masthead(round, titles)}
     <main class="narrow">
       ${hero(grade, rubric)} ${warnings(grade, unrun, round)}
-      ${partsOf(tests, titles, rubric, unrun === undefined)} ${commentsOf(grade, timeZone)}
-      ${isOfOtherVariant(grade) ? undefined : section('How the score came about', stepsOf(grade))}
+      ${hasScore ? partsOf(tests, titles, rubric, unrun === undefined) : undefined}
+      ${commentsOf(grade, timeZone)}
+      ${hasScore ? section('How the score came about', stepsOf(grade)) : undefined}
       ${unrun === undefined ? failuresOf(tests, round, stories) : undefined}
       ${round.isExam ? undefined : mistakesOf(grade)} ${passedOf(tests)}
       ${attemptsOf(grade, timeZone)} ${proofOf(grade, isAnonymous)}

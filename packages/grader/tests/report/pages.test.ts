@@ -60,7 +60,7 @@ it('a hand-in for another variant is no 0 in the statistics, the pages or the da
   expect(all.statistics).toMatchObject({ handedIn: 2, scores: { least: 6 } });
   expect(classPage(all)).not.toContain('<b>0</b>');
   expect(studentPage(ada, all)).toContain('No score yet');
-  expect(studentPage(ada, all)).not.toMatch(/Correct it|How the score came about/);
+  expect(studentPage(ada, all)).not.toMatch(/Correct it|How the score came about|<b>0</);
   expect(gradeRecord(ada, all)).toMatchObject({ whyNoScore: problem });
   expect(gradeRecord(bob, all)).toMatchObject({ whyNoScore: null });
 });
