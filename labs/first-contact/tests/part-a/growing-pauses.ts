@@ -9,9 +9,12 @@ import { exchange, type Exchange, LONG_SILENCE_MS, MANY_EVENTS } from '../exchan
 /** A pause that grows by a millisecond with each attempt passes its limit after 19 minutes. */
 const LONGER_SILENCE_MS = 30 * 60_000;
 
-/** Whether c1 tried less often in the last third of a long silence than in the third before. Only such a client gets the longer run. */
+/** With a twentieth of a millisecond, that takes six hours. */
+const LONGEST_SILENCE_MS = 16 * LONGER_SILENCE_MS;
+
+/** Whether c1 tried less often in the last third of a long silence than in the third before. Only such a client gets a longer run. */
 export function isSlowingDown(cluster: Exchange): boolean {
-  const thirdMs = LONG_SILENCE_MS / 3;
+  const thirdMs = cluster.nowMs / 3;
   const attemptsIn = (third: number): number =>
     cluster.sent(({ node, atMs }) => node === 'c1' && Math.floor(atMs / thirdMs) === third).length;
   return attemptsIn(2) < 0.9 * attemptsIn(1);
@@ -20,11 +23,19 @@ export function isSlowingDown(cluster: Exchange): boolean {
 /** Fails a client whose pause grows by a small step with each attempt, and has no limit. */
 export async function expectGrowthToEnd(subject: Subject<FirstContact>): Promise<void> {
   // A client may look at the clock once in each millisecond, so the limit of events grows with the time.
-  const maxEvents = MANY_EVENTS * (LONGER_SILENCE_MS / LONG_SILENCE_MS);
+  const maxEvents = MANY_EVENTS * (LONGEST_SILENCE_MS / LONG_SILENCE_MS);
   const cluster = exchange(subject, { maxEvents });
   cluster.partition(['c1'], [SERVER]);
   cluster.request('c1', { kind: 'echo', text: 'hello' });
   await cluster.runFor(LONGER_SILENCE_MS);
+  expectPausesLimited(cluster);
+  while (cluster.nowMs < LONGEST_SILENCE_MS && isSlowingDown(cluster)) {
+    await cluster.runFor(cluster.nowMs);
+    expectPausesLimited(cluster);
+  }
+}
+
+function expectPausesLimited(cluster: Exchange): void {
   const copies = cluster.sent(({ node }) => node === 'c1');
   const late = copies.findIndex(
     ({ atMs }, at) => Math.round((copies[at + 1]?.atMs ?? cluster.nowMs) - atMs) > LONGEST_PAUSE_MS,

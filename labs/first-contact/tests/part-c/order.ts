@@ -1,6 +1,7 @@
 import { labTest, type Subject } from '@netsplit/harness';
 import type { FirstContact, Request } from '../../contract.ts';
 import { SERVER } from '../../given.ts';
+import { LONGEST_PAUSE_MS } from '../causes/long-timer.ts';
 import {
   answered,
   answeredInTurn,
@@ -23,6 +24,9 @@ import { expectEchoInTurn, expectOwnAnswers } from './waiting-requests.ts';
 
 /** More requests than a small buffer has room for: 32, 64 or 128. */
 const LONG_QUEUE = 140;
+
+/** More retries than programs commonly wait for: 20, 50 or 100. */
+const LOST_RETRIES = 120;
 
 export const requestsKeepTheirOrder = labTest<FirstContact>({
   id: 'C2',
@@ -71,6 +75,7 @@ export const requestsKeepTheirOrder = labTest<FirstContact>({
     await expectOwnAnswers(subject);
     await expectStopAtSecondGap(subject);
     await expectNoLaterAdditionShown(subject);
+    await expectWaitThroughCopies(subject);
   },
 });
 
@@ -120,6 +125,28 @@ async function expectLongWait(subject: Subject<FirstContact>): Promise<void> {
   await expectEffectsInOrder(
     cluster,
     'The server never skips a missing number, however long it waits: the client may be cut off, and sends it again.',
+  );
+}
+
+/** Fails a server that stops waiting for a missing request after many copies of the next. The link fails whenever the first request's timer fires. */
+async function expectWaitThroughCopies(subject: Subject<FirstContact>): Promise<void> {
+  const cluster = exchange(subject, { faults: [silence('c1', SERVER, 1)], maxEvents: MANY_EVENTS });
+  cluster.request('c1', add('apples', 1));
+  await cluster.runFor(10);
+  let attempt = cluster.acts.find(({ kind }) => kind === 'requested');
+  cluster.request('c1', add('apples', 2));
+  for (let lost = 0; lost < LOST_RETRIES && cluster.outputs('added').length === 0; lost++) {
+    const timer = cluster
+      .pending()
+      .find(({ kind, cause }) => kind === 'timer' && cause === attempt?.event);
+    if (timer === undefined || timer.atMs > cluster.nowMs + LONGEST_PAUSE_MS) break;
+    cluster.inject({ ...silence('c1', SERVER, 2), atMs: Math.floor(timer.atMs) - 1 });
+    await cluster.runFor(Math.ceil(timer.atMs - cluster.nowMs));
+    attempt = cluster.acts.findLast((act) => act.kind === 'timer' && act.name === timer.name);
+  }
+  await expectEffectsInOrder(
+    cluster,
+    'The server never skips a missing number, however often a later request comes: each retry of the missing one may be lost, and the client sends it again.',
   );
 }
 
