@@ -4,6 +4,7 @@ import { failuresWith } from './edited-reference.ts';
 const CONFIRMED = 'const answeredBelow = this.answeredBelow();';
 const REPLY = "{ kind: 'reply', number, response }";
 const RETRY = 'this.ask(Number(timer));';
+const RESEND = 'this.reply(client, session, ask.number);';
 const PAUSE = '2.5 * ROUND_TRIP_MS';
 const AS_A_NEW_REQUEST = `const { id, request } = this.waiting.get(Number(timer));
   this.waiting.delete(Number(timer)); this.onRequest(id, request);`;
@@ -15,7 +16,6 @@ const AFTER_WAITING = `const waited = session.servedAt === this.now() && this.no
   if (waited) { this.reply(client, session, number);`;
 const KEEPS_NO_SECOND = `${AFTER_WAITING} session.answers.delete(number); }`;
 const OVERWRITES_FIRST = `${AFTER_WAITING} session.answers.set(number - 1, session.answers.get(number)); }`;
-const RESEND = 'this.reply(client, session, ask.number);';
 const BY_ITS_PLACE = `const response = [...session.answers.values()][ask.number - ask.answeredBelow];
   if (response) this.send(client, { kind: 'reply', number: ask.number, response });`;
 const ONE_OBJECT = "Object.assign((this.answer ??= { kind: 'printed' }), { page: this.pages })";
@@ -38,6 +38,31 @@ test.each([
     /the page of 'one'/,
   ],
   ['B3', 'answers: new Map()', 'answers: (this.empty ??= new Map())', /a Map of its own/],
+  [
+    'B3',
+    RESEND,
+    "this.send(client, { kind: 'reply', number: ask.number, response: { kind: 'printed', page: this.pages } });",
+    /That is the latest page/,
+  ],
+  [
+    'B3',
+    RESEND,
+    "this.send(client, { kind: 'reply', number: session.next - 1, response: session.answers.get(ask.number) });",
+    /gave that answer to r2/,
+  ],
+  [
+    'A1',
+    SERVE,
+    `this.reply = (_, ...rest) => Server.prototype.reply.call(this, SERVER, ...rest); ${SERVE} delete this.reply;`,
+    /sent a message to itself/,
+  ],
+  ['A2', RETRY, 'this.ask(this.nextNumber - 1);', /differs from the lost message: number 1 → /],
+  [
+    'C1',
+    'const session = this.sessionOf(client);',
+    '$& this.counters = session.counters ??= new Map();',
+    /All clients share the counters/,
+  ],
   ['B3', CONFIRMED, 'const answeredBelow = number;', /c1 must confirm none that it still waits/],
   ['B7', 'answers += session.answers.size', 'answers += 0', /none of its outputs 'remembers'/],
   [
@@ -94,7 +119,7 @@ test.each([
     'this.counters.get(request.counter)',
     /nobody has added to 'plums' before/,
   ],
-  ['C1', 'this.counters.set(counter, value);', '', /only the amount[^]*look at #5/],
+  ['C1', 'this.counters.set(counter, value);', '', /only the amount[^]*look at #4/],
   ['B3', "'printed', { client,", "'printed', { client: 'c1',", /but that output names c1/],
   ['A5', RETRY, 'this.ask(Number(timer.slice(0, 2)));', /read all digits/],
   [

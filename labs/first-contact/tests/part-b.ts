@@ -16,6 +16,7 @@ import { replyGoesToAnother } from './causes/fruitless-retries.ts';
 import { kindHasNoResponse, takenForAnEcho } from './causes/missing-values.ts';
 import { printedAgainForAText } from './causes/number-as-text.ts';
 import { forgotTheNumberToo, oldCopyHasNoAnswer } from './causes/old-copies.ts';
+import { answersTheLatestPage, answerWentToAnotherLine } from './causes/other-pages.ts';
 import {
   copiesTookPages,
   deletedAnOpenAnswer,
@@ -228,6 +229,8 @@ export const partB: readonly LabTest[] = [
     printedAgainAfterAnother,
     deletedAnOpenAnswer,
     replyGoesToAnother,
+    answersTheLatestPage,
+    answerWentToAnotherLine,
   ),
   aLateReplyAnswersNothingElse,
   ...explained([anAnswerIsKeptWhileItMayBeNeeded], overtakenLineIsDropped, retryConfirmsItself),

@@ -43,6 +43,7 @@ import { expectNoOldValueWhileCutOff } from './part-c/cut-off-reading.ts';
 import { anAnswerNamesItsCounter, anOutputRepeatsItsRequest } from './part-c/fields.ts';
 import { requestsKeepTheirOrder } from './part-c/order.ts';
 import { theStoreIsNeverBroken } from './part-c/property.ts';
+import { expectSumKept } from './part-c/second-addition.ts';
 import { expectASecondReadingIsFresh } from './part-c/second-reading.ts';
 import { expectWaitersForgotten } from './part-c/waiting-requests.ts';
 
@@ -57,6 +58,7 @@ const countersCount = labTest<FirstContact>({
     'Teach the server to add and read (see Add and Read in contract.ts). An addition is made first ' +
     'and answered second: what is answered is done.',
   run: async (subject) => {
+    await expectSumKept(subject);
     const invariants = [anOutputRepeatsItsRequest, anAdditionAdds, anAnswerNamesItsCounter];
     const cluster = exchange(subject, { clients: 2, invariants });
     expectValue(cluster, await ask(cluster, 'c1', add('apples', 3)), 3);

@@ -22,6 +22,7 @@ const NO_RESPONSE =
   'If they are wrong in the reply, look at the server.';
 const SEND_AT_ONCE =
   'In Client.onRequest, send each request at once. The timer is only for a retry.';
+const ANSWER_THE_OVERTAKEN = `${SERVER} has to answer a retry, though later requests came before it: a smaller number is not always a copy. If ${SERVER} keeps early requests in a list, check its order: sort() without a function does not sort by number.`;
 
 const lostId = (id: string): string =>
   `c1 no longer has the id ${id} in its fields, or never had it. Client.onRequest stores the id under the number of the request. In Client.onMessage, find the request by the number in the reply, call this.respond with its id, and then delete only that entry.`;
@@ -71,6 +72,11 @@ export function whyLate(cluster: Exchange, operation: Asked): Cause {
     const sentence = `${late}: c1 sent its first message at ${first.atMs} ms`;
     return { sentence, at: first, advice: SEND_AT_ONCE };
   }
+  const [astray] = cluster.sent(({ node, to }) => node === SERVER && to === SERVER);
+  if (astray !== undefined) {
+    const sentence = `${late}: ${SERVER} sent a message to itself at #${astray.event}`;
+    return { sentence, at: astray, advice: WRONG_RECEIVER };
+  }
   const request = arrivalWithout(cluster, SERVER, 'sent');
   if (request !== undefined) {
     return {
@@ -112,13 +118,27 @@ export function whyStarved(cluster: Exchange, first: Asked): Cause {
   }
   const confirmed = reply === undefined ? confirmedTheLostOne(cluster, retry) : undefined;
   if (confirmed !== undefined) return confirmed;
+  if (retry === undefined) {
+    return {
+      sentence: '',
+      at: first,
+      advice:
+        'A timer of c1 fired, and c1 sent nothing then. A new request, or its answer, must not make c1 forget an older request.',
+    };
+  }
+  const came = `. The first retry came to ${SERVER} at #${retry.event}`;
+  if (isSame) {
+    return {
+      sentence: `${came}. It is the same as the lost message, and got no reply`,
+      at: retry,
+      advice: ANSWER_THE_OVERTAKEN,
+    };
+  }
+  const rising = risingFields(cluster.sent()[0]?.message, retry.message);
   return {
-    sentence: retry === undefined ? '' : `. The first retry came to ${SERVER} at #${retry.event}`,
-    at: retry ?? first,
-    advice:
-      retry === undefined
-        ? 'A timer of c1 fired, and c1 sent nothing then. A new request, or its answer, must not make c1 forget an older request.'
-        : `Compare the message at #${retry.event} with the first request. If they differ, let c1 send each open request again with its own number, not only the latest. If they are the same, ${SERVER} has to answer it, though later ones came before it: a smaller number is not always a copy. If ${SERVER} keeps early requests in a list, check its order: sort() without a function does not sort by number.`,
+    sentence: `${came}. It differs from the lost message${rising.length > 0 ? `: ${rising.join(', ')}` : ''}`,
+    at: retry,
+    advice: `Let c1 send each open request again with its own number, not only the latest. If #${retry.event} is the first request with its number, look at the server. ${ANSWER_THE_OVERTAKEN}`,
   };
 }
 

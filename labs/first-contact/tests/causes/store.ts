@@ -93,7 +93,9 @@ export const beganAgain: Explainer<FirstContact> = (cluster, { event }) => {
   if (request?.kind !== 'add' || request.amount !== amount) return undefined;
   return {
     sentence: `That value is only the amount, without the addition of ${earlier.data.client} at #${earlier.event}`,
-    advice: `If the counter is right in the state of ${SERVER}, output that value, and not the amount. Otherwise look at #${earlier.event}. If ${SERVER} did not store the counter's new value there, store it: \`counters.set(name, value)\`. If it did, #${event} has to read it from the same place: all clients share the counters. Then it adds to that value: \`=\` and \`=+\` replace it.`,
+    advice:
+      'Two additions of one client in a row do add up. All clients share the counters: keep them in one Map of the server, under the name alone, and not in the state for a client. ' +
+      'If your code does that, check that neither a new client nor another counter replaces that Map.',
   };
 };
 
