@@ -235,8 +235,8 @@ const keptUntilConfirmed = labTest<ConsistentHashing>({
   title: 'a member deletes a key only when the new owner has confirmed it',
   reading: { work: 'decandia-2007', section: '4.9 Adding/Removing Storage Nodes' },
   guide:
-    'A message may be lost: a key that was sent may not have arrived. Keep it, send it again now and then, and delete it ' +
-    'when the new owner confirms exactly the values that you have.',
+    'If no node shows the key: delete it only when the new owner confirms this very key, not when you send it or when another key is confirmed. The receiver keeps each key that it confirms, whatever its own ring says. ' +
+    'If the old owner still has the key: a message may be lost, so send it again by a timer, with no limit on the tries.',
   run: async (subject) => {
     const store = await storeOf(subject, { nodes: 3, members: 2, copies: 1 });
     for (const key of KEYS) await stored(store, 'n1', key, `v-${key}`);
@@ -277,7 +277,7 @@ async function expectSomewhere(store: Store, why: (key: string) => string): Prom
     for (const node of store.nodes) everywhere.push(...(await kept(store, node, key)).values);
     store.expect(
       everywhere.includes(`v-${key}`),
-      `${key} ${why(key)}, and nobody keeps it any more`,
+      `${key} ${why(key)}, and no node shows it in a look any more`,
     );
   }
 }
@@ -297,8 +297,8 @@ const noAcknowledgedWriteIsLost = clusterProperty<ConsistentHashing>({
   title: 'members come and go on a bad network, and no acknowledged write is lost',
   reading: { work: 'decandia-2007', section: '4.9 Adding/Removing Storage Nodes' },
   guide:
-    'If a request has no answer: find the event in which its node forgot it. A join or a leave ends no waiting put or get. If a value is missing, find its key in the trace: which node had it last? Two members may disagree about its owner. So each node, also one that has left, keeps ' +
-    'the keys that it gets, and sends each misplaced key to the owner in its view, until that owner confirms.',
+    'First make E7 to E15 pass: each plays one of these cases alone, and names its cause. If a request has no answer: a join or a leave ends no waiting put or get, and each retry asks the present owner. If a value is missing: each node keeps the keys that it confirms, ' +
+    'also if it has left or its ring names another owner. If a key stays at a wrong node: send it to the owner by a timer, also after a leave.',
   violates: 'no acknowledged write is lost when members join and leave',
   invariants: [responsesFitTheContract],
   scene: scene({
@@ -361,7 +361,7 @@ const onlyThisHandoversAnswerCounts = labTest<ConsistentHashing>({
   reading: { work: 'decandia-2007', section: '4.9 Adding/Removing Storage Nodes' },
   guide:
     'When you confirm a key, its sender deletes it. So keep the key, even if your ring names another owner. And an answer to your own earlier handover of that key counts no ' +
-    'more, even if you had the key all the time: send it again under a new number, and wait for the answer to that number.',
+    'more, even if you had the key all the time: send it again under a new number, and wait for the answer to that number. If a node still has the key, mend its look: that also shows a key that is being handed over.',
   run: async (subject) => {
     await handEachOtherTheSameKeys(subject);
     await confirmSlowly(subject);

@@ -210,7 +210,7 @@ function notArrived(keeper: NodeId, lost: string, other?: Carried, lastSent?: Ca
     sentence: `Since ${keeper} became a keeper, no message with "${lost}" has reached it${instead}`,
     at: (other ?? lastSent)?.act,
     advice:
-      'Send a write to all keepers, and wait for w of them. In a handover, send all versions of the key to all keepers, until each has confirmed them. A confirmation does not cover a version that you got after you sent the key.',
+      'Find the last node that had this value. If it was handing the key over when the value came: a confirmation does not cover a version that you got after you sent the key, so begin that handover anew. Otherwise its messages left out a version or a keeper: a write goes to all keepers, and a handover brings all versions to all keepers.',
   };
 }
 

@@ -25,9 +25,9 @@ export const copiesFollowTheRing = labTest<ConsistentHashing>({
     'after joins and leaves, each current value has N copies again, and replaced values have none',
   reading: { work: 'decandia-2007', section: '4.9 Adding/Removing Storage Nodes' },
   guide:
-    'A former keeper of a key sends it to all current keepers, and deletes it when all of them have confirmed it. It sends whole ' +
-    'versions, with their pasts; and a write has a name that no write ever had, also where the key has been gone meanwhile. What is written to it during the ' +
-    'handover has to be handed over, too.',
+    'If a former keeper still has a key, or a leave has no answer: send the key to all present keepers by a timer, let each confirm it even if it has it already, and delete it when all have. Repair and compare only with keepers. ' +
+    'If a keeper lacks a key: a handover goes to all keepers, not only to the owner. ' +
+    'If it has wrong values: send every version with its past, and give no write the name of an earlier one.',
   run: async (subject) => {
     const store = await storeOf(subject, { nodes: 5, members: 4, copies: COPIES });
     const keys = Array.from({ length: 12 }, (_, index) => `k${index + 1}`);
