@@ -82,8 +82,8 @@ async function leaveAfterAWriteAt(
   store.partition(['n1'], ['n2']);
   await stored(store, writer, 'k1', 'two', { context });
   const leave = store.request('n2', { kind: 'leave' });
-  // The cut has to drop the copies of the write that are under way.
-  await store.runFor(330);
+  // A member may go on sending a write for a while after its answer, which hides a faulty handover.
+  await store.runFor(2330);
   store.heal();
   return { store, leave };
 }

@@ -2,7 +2,16 @@ import { labTest, type Subject } from '@netsplit/harness';
 import type { ConsistentHashing } from '../../contract.ts';
 import { COPIES, FIVE, others, STAND_INS } from '../five.ts';
 import { expectReaderRepaired } from '../part-f/stale-reader.ts';
-import { answered, expectKept, firstKeyOf, found, keepersOf, kept, listed } from '../store.ts';
+import {
+  allIn,
+  answered,
+  expectKept,
+  firstKeyOf,
+  found,
+  keepersOf,
+  kept,
+  listed,
+} from '../store.ts';
 import { stored, storeOf, type Store } from '../store.ts';
 import { keyWhoseWalk } from '../walks.ts';
 import { replaceACopyByAHint } from './hinted-versions.ts';
@@ -44,6 +53,7 @@ export const aStandInHoldsOnlyHints = labTest<ConsistentHashing>({
     );
     await expectNoEmptyHint(store, 'k2');
     await leaveWithOneHint(subject);
+    await writeToTheNextMember(subject);
     await readFromTheNextMember(subject);
     await expectReaderRepaired(
       subject,
@@ -88,10 +98,29 @@ async function leaveWithOneHint(subject: Subject<ConsistentHashing>): Promise<vo
   await expectKept(store, ['n1'], 1, new Map([[key, ['one']]]));
 }
 
-/** Only the next member has the value. Of the three members that may stand in, its name is neither the first nor the last. */
+/** A key of two copies. Of the three members that may stand in, the next has neither the first name nor the last. */
+function keyWithAMiddleName(): ReturnType<typeof keyWhoseWalk> {
+  return keyWhoseWalk(FIVE, (walk) => walk.slice(2).toSorted()[1] === walk[2]);
+}
+
+async function writeToTheNextMember(subject: Subject<ConsistentHashing>): Promise<void> {
+  const store = await storeOf(subject, { nodes: 5, copies: 2 });
+  const { key, walk } = keyWithAMiddleName();
+  const [away = '', asked = '', next = ''] = walk;
+  store.partition([away], others(away));
+  await stored(store, asked, key, 'one', { w: 2, sloppy: true });
+  store.expect(
+    allIn(await kept(store, next, key)).includes('one'),
+    `the walk from ${key} is ${walk.join(', ')}. The keeper ${away} was out of reach when "one" was written (w = 2, sloppy). ${next} is the next member after the keepers and can be reached, but does not have the value`,
+    store.operations.at(-1),
+    'Ask stand-ins in the order of the walk from the key, not in the order of membersNow(). Begin with the first member after the keepers: a sloppy read looks there.',
+  );
+}
+
+/** Only the next member has the value. */
 async function readFromTheNextMember(subject: Subject<ConsistentHashing>): Promise<void> {
   const store = await storeOf(subject, { nodes: 5, copies: 2 });
-  const { key, walk } = keyWhoseWalk(FIVE, (one) => one.slice(2).toSorted()[1] === one[2]);
+  const { key, walk } = keyWithAMiddleName();
   const [away = '', asked = '', next = '', ...later] = walk;
   store.partition([next], others(next));
   await stored(store, next, key, 'one', { sloppy: true });
