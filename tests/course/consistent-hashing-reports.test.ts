@@ -213,7 +213,7 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
   [
     'a join whose number of copies is forgotten',
     'F1',
-    /comes with the join/,
+    /take that number from the join/,
     ['member.ts', 'this.copies = request.copies;', ''],
   ],
   [
@@ -286,7 +286,7 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
   [
     'versions without quorums',
     'F2',
-    /also needs quorums/,
+    /no answer, first make F3 pass/,
     ['member.ts', 'size < request.needed', 'size < this.copies'],
   ],
   [
