@@ -213,7 +213,7 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
   [
     'a join whose number of copies is forgotten',
     'F1',
-    /take that number from the join/,
+    /has not sent the value to .*take that number from the join/,
     ['member.ts', 'this.copies = request.copies;', ''],
   ],
   [
