@@ -5,7 +5,7 @@ import { labTest, type Subject } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { ConsistentHashing } from '../../contract.ts';
 import { FOUNDER } from '../../given.ts';
-import { eventually, kept, listed, type Store, stored, storeOf } from '../store.ts';
+import { eventually, get, kept, listed, type Store, stored, storeOf } from '../store.ts';
 import { keyWhoseWalk } from '../walks.ts';
 import { keysWithout } from './several-keepers.ts';
 
@@ -25,6 +25,7 @@ export const theCoordinatorIsNotNeeded = labTest<ConsistentHashing>({
       'Only a comparison of n1 and n2 can mend this. Compare versions and not only keys, and store reconcile([...own, ...arrived]), also for a key that you have already.',
     );
     await compareBesideHints(subject);
+    await compareBesideRequests(subject);
     await keepAHintWhenAnotherJoins(subject);
     await handOnTheHintOfALeaver(subject);
   },
@@ -58,6 +59,16 @@ async function compareBesideHints(subject: Subject<ConsistentHashing>): Promise<
     store,
     'n3 is cut off, and n1 and n2 have stood in for the keepers of other keys',
     'Your members compare while they hold no hint. Let them compare while they hold one, too: it may wait for minutes.',
+  );
+}
+
+async function compareBesideRequests(subject: Subject<ConsistentHashing>): Promise<void> {
+  const store = await writeToEachKeeperAlone(subject);
+  for (const node of ['n1', 'n2']) get(store, node, keyWithout(node), 2);
+  await expectCompared(
+    store,
+    'n3 is cut off, and at n1 and at n2 a read of another key waits for it',
+    'Your members compare while no request waits. Let them compare while one waits, too: it may wait for minutes.',
   );
 }
 
