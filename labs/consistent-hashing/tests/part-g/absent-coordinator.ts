@@ -28,6 +28,7 @@ export const theCoordinatorIsNotNeeded = labTest<ConsistentHashing>({
     await compareBesideRequests(subject);
     await keepAHintWhenAnotherJoins(subject);
     await handOnTheHintOfALeaver(subject);
+    await takeAHintDuringAHandover(subject);
   },
 });
 
@@ -123,17 +124,51 @@ async function handOnTheHintOfALeaver(subject: Subject<ConsistentHashing>): Prom
   );
 }
 
-/** `asked` writes while no message reaches the keeper, and is cut off then. Returns whether the founder has stood in. */
+/** The confirmation of a handover is under way for this long. */
+const SLOW_MS = 4000;
+
+async function takeAHintDuringAHandover(subject: Subject<ConsistentHashing>): Promise<void> {
+  const store = await storeOf(subject, { nodes: 4, members: 3, copies: 1 });
+  const { key, walk } = keyWhoseWalk(store.nodes, (one) => one[0] === 'n4' && one[1] === FOUNDER);
+  const [, , standIn = '', asked = ''] = walk;
+  await stored(store, FOUNDER, key, 'old');
+  if (!(await leaveAHint(store, key, FOUNDER, asked, standIn))) return;
+  store.heal();
+  store.partition([FOUNDER, 'n4'], [standIn], [asked]);
+  store.request('n4', { kind: 'join', copies: 1 });
+  store.inject({ kind: 'link', atMs: store.nowMs, from: 'n4', to: FOUNDER, delayMs: SLOW_MS });
+  await eventually(store, async () =>
+    (await kept(store, 'n4', key)).values.includes('old')
+      ? undefined
+      : `n4 has joined, and its messages take ${SLOW_MS} ms. It has not got ${key} from ${FOUNDER}`,
+  );
+  store.heal();
+  store.partition([standIn, FOUNDER, 'n4'], [asked]);
+  for (const from of [FOUNDER, standIn]) store.cutOneWay(from, 'n4');
+  await store.runFor(2 * SLOW_MS);
+  store.heal();
+  store.partition([standIn, FOUNDER, 'n4'], [asked]);
+  await expectInherited(
+    store,
+    key,
+    'n4',
+    `${standIn} held a write as a hint for ${FOUNDER}. ${FOUNDER} sent an older value to n4, got that hint, and then the confirmation of n4. So n4 is the keeper`,
+    'A hint that arrives during a handover is like any other write: a confirmation does not cover it. Begin that handover anew, or compare the confirmed versions with yours before you delete the key.',
+  );
+}
+
+/** `asked` writes while no message reaches the keeper, and is cut off then. Returns whether `standIn` has the hint. */
 async function leaveAHint(
   store: Store,
   key: string,
   keeper: NodeId,
   asked: NodeId,
+  standIn: NodeId = FOUNDER,
 ): Promise<boolean> {
   for (const from of store.nodes) if (from !== keeper) store.cutOneWay(from, keeper);
   await stored(store, asked, key, 'one', { sloppy: true });
   for (const to of store.nodes) if (to !== asked) store.cutOneWay(asked, to);
-  return (await kept(store, FOUNDER, key)).hints[keeper] !== undefined;
+  return (await kept(store, standIn, key)).hints[keeper] !== undefined;
 }
 
 async function expectInherited(
