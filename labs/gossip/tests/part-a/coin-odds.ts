@@ -13,10 +13,10 @@ const CONTACTS = [
   { counts: 'feedback', isLost: true, which: 'contacts without an answer' },
 ] as const;
 
-/** With k = 1 the result is certain. With k = 8, no site has 17 contacts once in a hundred million runs. */
+/** With k = 1 the result is certain. With k = 8, no site has 25 contacts once in a hundred million runs. */
 const COINS = [
   { k: 1, count: 10, judged: 1, longest: 1 },
-  { k: 8, count: 150, judged: 16, longest: 17 },
+  { k: 8, count: 450, judged: 24, longest: 25 },
 ] as const;
 
 /** The number of standard deviations that the test allows. */
