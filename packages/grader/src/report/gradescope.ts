@@ -4,7 +4,7 @@ import { passedOverWarning } from '../intake/passed-over.ts';
 import { commentsText } from './comments.ts';
 import { scoreSteps } from './score-steps.ts';
 import { type ReportedTest, reportedTests } from './reported-test.ts';
-import { whyUnrun } from './unrun.ts';
+import { stepForOtherVariant, whyUnrun } from './unrun.ts';
 
 export interface GradescopeOptions {
   /** Adds a leaderboard, where students appear under names that they choose. */
@@ -48,7 +48,9 @@ export function gradescopeResults(
     score: grade.points,
     execution_time: points(tests.reduce((sum, { seconds }) => sum + seconds, 0)),
     output: [
-      unrun === undefined ? [] : [unrun, 'Correct it, and submit again.'],
+      unrun === undefined
+        ? []
+        : [unrun, stepForOtherVariant(grade) ?? 'Correct it, and submit again.'],
       doubt !== undefined && isFailing ? [`Check your files: ${doubt}.`] : [],
       isSecret ? SECRET_SCORE : steps,
     ]

@@ -4,6 +4,7 @@ import type { Gradebook } from '../gradebook/gradebook.ts';
 import type { StudentGrade } from '../gradebook/student-grade.ts';
 import type { Why } from '../grade/verdict.ts';
 import { pointsText } from '../gradebook/points.ts';
+import { whyNoScore } from './imported-score.ts';
 import { type Audience, type ReportedTest, reportedTests } from './reported-test.ts';
 
 /** Reasons that count as a failure. Others are errors: the code ended, was stopped, or did not run. */
@@ -16,10 +17,10 @@ const CHECKS: readonly Why[] = [
 ];
 
 /** A class as JUnit XML, with a suite for each student. For the staff. */
-export function junitOfClass({ round, students }: Gradebook): string {
+export function junitOfClass({ round, rubric, students }: Gradebook): string {
   return suites(
     round.name,
-    students.map((grade) => suite(grade, round, 'staff')),
+    students.map((grade) => suite(grade, round, 'staff', whyNoScore(grade, rubric))),
   );
 }
 
@@ -60,7 +61,12 @@ function suites(name: string, all: readonly Suite[]): string {
   ].join('\n');
 }
 
-function suite(grade: StudentGrade, { lab }: Pick<Round, 'lab'>, audience: Audience): Suite {
+function suite(
+  grade: StudentGrade,
+  { lab }: Pick<Round, 'lab'>,
+  audience: Audience,
+  noScore?: string,
+): Suite {
   const tests = reportedTests(grade, audience);
   const outcomes = tests.map(outcomeOf);
   const count = (kind: ReturnType<typeof outcomeOf>): number =>
@@ -81,6 +87,7 @@ function suite(grade: StudentGrade, { lab }: Pick<Round, 'lab'>, audience: Audie
       property('student', grade.student.id),
       property('points', pointsText(grade.points)),
       property('worth', pointsText(grade.worth)),
+      ...(noScore === undefined ? [] : [property('whyNoScore', noScore)]),
       '    </properties>',
       ...cases,
       '  </testsuite>',

@@ -21,7 +21,7 @@ import {
 } from './page/parts.ts';
 import { pageOf } from './page/page.ts';
 import { type ReportedTest, reportedTests } from './reported-test.ts';
-import { nextStep, whyUnrun } from './unrun.ts';
+import { nextStep, stepForOtherVariant, whyUnrun } from './unrun.ts';
 
 export interface StudentPageOptions {
   readonly titles?: Titles;
@@ -109,9 +109,7 @@ function warnings(
   unrun: string | undefined,
   { lab }: Gradebook['round'],
 ): Markup {
-  const next = isOfOtherVariant(grade)
-    ? 'Ask your instructor: the staff may have graded with the wrong copy of the course.'
-    : nextStep(lab);
+  const next = stepForOtherVariant(grade) ?? nextStep(lab);
   return html`${
     unrun === undefined
       ? undefined

@@ -1,4 +1,6 @@
+import { isOfOtherVariant } from '../gradebook/other-variant.ts';
 import type { StudentGrade } from '../gradebook/student-grade.ts';
+import { isVariantProblem } from '../intake/variant.ts';
 
 /**
  * Why none of a student's code ran: it was refused, or could not be loaded. Undefined if it ran. Every test has this reason, so a
@@ -13,6 +15,14 @@ export function whyUnrun({ attempt, tests }: StudentGrade): string | undefined {
       (verdict?.why === 'not-loaded' || verdict?.why === 'refused') && verdict.message === message,
   );
   return isUnloaded ? message : undefined;
+}
+
+/** The next step for a hand-in of another variant, whose code may be right. Undefined for any other hand-in. */
+export function stepForOtherVariant(grade: StudentGrade): string | undefined {
+  if (!isVariantProblem(grade.attempt?.handIn.problem)) return undefined;
+  return isOfOtherVariant(grade)
+    ? 'Ask your instructor: the staff may have graded with the wrong copy of the course.'
+    : 'The staff have set your points.';
 }
 
 /** Tells a student how to correct code that did not run. */

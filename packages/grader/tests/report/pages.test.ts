@@ -1,7 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { variantProblem } from '../../src/intake/variant.ts';
 import { classPage } from '../../src/report/class-page.ts';
+import { gradescopeResults } from '../../src/report/gradescope.ts';
 import { gradeRecord } from '../../src/report/json-lines.ts';
+import { junitOfClass } from '../../src/report/junit.ts';
 import { html } from '../../src/report/page/markup.ts';
 import { studentPage } from '../../src/report/student-page.ts';
 import { book, decision, handIn, round, verdict, verdicts, VISIBLE } from '../gradebook/a-class.ts';
@@ -63,6 +65,21 @@ it('a hand-in for another variant is no 0 in the statistics, the pages or the da
   expect(studentPage(ada, all)).not.toMatch(/Correct it|How the score came about|<b>0</);
   expect(gradeRecord(ada, all)).toMatchObject({ whyNoScore: problem });
   expect(gradeRecord(bob, all)).toMatchObject({ whyNoScore: null });
+  expect(count(junitOfClass(all), '<property name="whyNoScore" value="This was made for')).toBe(1);
+});
+
+it('a student with an override for another variant is not told to correct the code', () => {
+  const problem = variantProblem({ handout: { variant: 'spring' } }, 'autumn');
+  const all = book({
+    handIns: [handIn('ada', { submission: '', problem })],
+    decisions: [decision(1, { kind: 'override', student: 'ada', data: { points: 3 } })],
+  });
+  const [ada] = all.students;
+  if (ada === undefined) throw new Error('a student is missing');
+  for (const report of [studentPage(ada, all), gradescopeResults(ada)]) {
+    expect(report).toContain('The staff have set your points.');
+    expect(report).not.toContain('Correct it');
+  }
 });
 
 describe('a page', () => {
