@@ -146,3 +146,23 @@ test('a staff’s copy of another secret refuses a hand-in of the same term', as
   mark();
   expect((await graded()).exitCode).toBe(0);
 });
+
+test('a lab that is named by its path has the variant of its own course', async () => {
+  const lab = new LoneLab();
+  lab.solve();
+  const course = (variant?: string): string => {
+    const dir = join(lab.dir, '..', variant ?? 'published');
+    cpSync(lab.dir, join(dir, 'labs/echo'), { recursive: true, verbatimSymlinks: true });
+    const marker = { netsplitHandout: 1, labs: ['echo'], staff: true, variant };
+    writeFileSync(join(dir, 'netsplit-handout.json'), JSON.stringify(marker));
+    return dir;
+  };
+  const [spring, published] = [course('spring'), course()];
+  await typed({ dir: published }, 'submit', '../spring/labs/echo', '--out', '../class/ada.tar.gz');
+  const dryRun = async (dir: string, path: string) =>
+    (await typed({ dir }, 'grade', '../class', '--lab', path, '--dry-run')).stdout;
+  expect(await dryRun(spring, '../published/labs/echo')).toContain(REFUSAL);
+  expect(await dryRun(published, '../spring/labs/echo')).not.toContain('made for');
+  const one = ['grade', '--one', '../class/ada.tar.gz', '--unsafe-no-jail', '--lab'];
+  expect((await typed({ dir: published }, ...one, '../spring/labs/echo')).exitCode).toBe(0);
+});

@@ -66,7 +66,7 @@ async function submit(name: string, options: SubmitOptions, context: Context): P
     options.out === undefined
       ? join(homeOf(lab), '.netsplit', 'submissions', `${lab.name}.tar.gz`)
       : resolve(desk.cwd, options.out);
-  const packed = await pack(lab, archive, desk.handout, program);
+  const packed = await pack(lab, archive, desk.handoutOf(lab), program);
   const [loaded, typeErrors = []] = await Promise.all([
     load(lab, source),
     program === undefined ? startTypeCheck(lab).problems : undefined,

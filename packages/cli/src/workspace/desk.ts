@@ -58,6 +58,12 @@ export class Desk {
     return readHandoutMarker(this.home.dir);
   }
 
+  /** The marker of the handout that has this lab. A lab that is in no course counts as one of this course. */
+  handoutOf(lab: Lab): HandoutMarker | undefined {
+    const home = findCourseHome(lab.dir);
+    return home?.whole === true ? readHandoutMarker(home.dir) : this.handout;
+  }
+
   /** The labs of the course. @throws {CourseFileError} if one cannot be read */
   get soundLabs(): readonly Lab[] {
     const { labs, broken } = findLabs(this.home);

@@ -83,7 +83,7 @@ export async function gradeTheClass(
   }
   const wanted = await roundOptions(lab, options, seeds, context);
   if (options.dryRun === true)
-    return dryRun(paths, wanted, await withNotedRules(options, wanted.name, context), context);
+    return dryRun(paths, lab, wanted, await withNotedRules(options, wanted.name, context), context);
 
   const place = placeOf(options, desk.cwd);
   if ('url' in place && options.round === undefined) {
@@ -141,8 +141,8 @@ export async function gradeTheClass(
       paths,
       labDir: lab.dir,
       workTitles: workTitles(desk.catalogue()),
-      variant: desk.handout?.variant,
-      variantKey: desk.handout?.variantKey,
+      variant: desk.handoutOf(lab)?.variant,
+      variantKey: desk.handoutOf(lab)?.variantKey,
       jobs: options.jobs ?? availableParallelism(),
       signal,
       onEvent: (event) => progress.show(event),

@@ -1,3 +1,4 @@
+import type { Lab } from '@netsplit/course';
 import type { RoundOptions } from '@netsplit/grader';
 import { type Language, LANGUAGES } from '@netsplit/languages/language';
 import type { Context } from '../../command.ts';
@@ -11,6 +12,7 @@ const MOST_MISSING = 12;
 /** `--dry-run`: reads all hand-ins and keeps nothing. */
 export async function dryRun(
   paths: readonly string[],
+  lab: Lab,
   wanted: RoundOptions,
   options: RulesOptions,
   context: Context,
@@ -29,15 +31,12 @@ export async function dryRun(
   } = await import('@netsplit/grader');
   const { roster } = await readRules(options, context);
   const { tests } = await termsOf(wanted);
+  const handout = desk.handoutOf(lab);
   const found = [];
   const inside = await findClass(paths, wanted.lab);
   for (const one of inside.submissions) {
     const taken = await takeInHandIn(one, wanted.lab);
-    const problem = variantProblem(
-      taken.submission,
-      desk.handout?.variant,
-      desk.handout?.variantKey,
-    );
+    const problem = variantProblem(taken.submission, handout?.variant, handout?.variantKey);
     found.push(problem === undefined ? taken : { ...taken, submission: undefined, problem });
     terminal.status(`reading hand-ins: ${found.length}`);
   }

@@ -64,7 +64,7 @@ export async function gradeOne(options: OneOptions, context: Context): Promise<E
   if (rules.metadata !== undefined && rules.rubric.counts === 'best')
     terminal.aside('"counts": "best" has no effect here: Gradescope counts the active submission.');
   if (rules.isExam) warnOfUnused(options, ['traces'], 'An exam has no stories.', terminal);
-  const handedIn = await ofThisVariant(path, lab.name, desk.handout);
+  const handedIn = await ofThisVariant(path, lab.name, desk.handoutOf(lab));
   if (!unsafeNoJail) await expectJail(options.languages);
   terminal.status(`${lab.name}: grading ${one}`);
   const stories: Story[] = [];
