@@ -468,3 +468,64 @@ test('a read may return the NaN that was written', () => {
   ];
   expect(checkLinearizability(history, models.register()).verdict).toBe('linearizable');
 });
+
+const notesOf = (text: string, name: ModelName): string =>
+  readHistoryFile(text, name).notes.join('\n');
+
+test('a note names an unread field that may be the key', () => {
+  const rows = ['a,write,A,1,', 'a,write,B,2,', 'b,read,A,,2'];
+  const noteFor = (title: string) =>
+    notesOf(table(`client,operation,${title},value,result`, ...rows), 'register');
+  expect(noteFor('account')).toMatch(/account is not read.*call it key/);
+  expect(noteFor('key')).toBe('');
+  expect(noteFor('server')).toBe('');
+  const log = ['A', 'B', 'A'].flatMap((account) =>
+    ['invoke', 'ok'].map((type) => ({ process: 0, type, f: 'write', value: 1, account })),
+  );
+  expect(notesOf(json(...log), 'register')).toContain('account is not read');
+});
+
+const readWith = (error: string): string =>
+  table('client,operation,key,value,error', 'a,put,x,1,', `b,get,x,,${error}`);
+
+test.each([
+  '404',
+  '404 Not Found',
+  'HTTP 404',
+  'key x not found',
+  "key 'x' does not exist",
+  'no such key: x',
+  'etcdserver: key not found',
+  'redis: nil',
+  'sql: no rows in result set',
+])('a read with the error "%s" shows a lost write', (error) => {
+  expect(holds(readWith(error), 'kv')).toBe(false);
+});
+
+test('a read whose error may mean a missing key counts as unknown, and a note quotes it', () => {
+  expect(holds(readWith('leader not found'), 'kv')).toBe(true);
+  expect(notesOf(readWith('leader not found'), 'kv')).toMatch(/"leader not found".*missing/);
+  expect(notesOf(readWith('connection refused'), 'kv')).not.toContain('missing');
+});
+
+test.each(['NULL', 'null', 'None', '(nil)', '\\N'])(
+  'a read of %s in a table found nothing, unless a row wrote that text',
+  (none) => {
+    const head = 'client,operation,key,value,result';
+    for (const [model, read, write] of [
+      ['kv', 'get', 'put'],
+      ['register', 'read', 'write'],
+    ] as const) {
+      const reading = `b,${read},x,,${none}`;
+      expect(holds(table(head, reading, `a,${write},x,1,`), model)).toBe(true);
+      expect(holds(table(head, `a,${write},x,1,`, reading), model)).toBe(false);
+      expect(holds(table(head, `a,${write},x,${none},`, reading), model)).toBe(true);
+    }
+  },
+);
+
+test('a model of one’s own gets the result of an event as its output', () => {
+  const call = { process: 0, f: 'acquire' };
+  const log = json({ ...call, type: 'invoke' }, { ...call, type: 'ok', result: 5 });
+  expect(readHistoryFile(log, 'own').history[0]?.output).toBe(5);
+});

@@ -1,6 +1,7 @@
 // Finds an operation's answer among the fields of an event or a row.
 
 import type { ModelName } from '../models/index.ts';
+import { saysKeyIsMissing } from './missing-key.ts';
 import { HistoryFileError } from './problem.ts';
 import { type Fields, returnsValue, type Vocabulary } from './vocabulary.ts';
 
@@ -42,15 +43,14 @@ export function hasError(kind: string, fields: Fields): boolean {
 }
 
 function isMissingKey(kind: string, fields: Fields): boolean {
-  return returnsValue(kind) && MISSING_KEY.test(errorIn(fields));
+  return returnsValue(kind) && saysKeyIsMissing(errorIn(fields), fields['key']);
 }
 
-function errorIn(fields: Fields): string {
+export function errorIn(fields: Fields): string {
   return String(fieldLike(fields, /^err(or)?$/i) ?? '');
 }
 
 const NO_ERROR = /^(|-|0|ok|no|false|none|null|nil|<nil>)$/i;
-const MISSING_KEY = /^(err)?.?(no.?(such.?)?key|(key.?)?(not.?found|does.?not.?exist))$/i;
 
 /**
  * Reads records whose field `found` has one of two meanings: whether a read found its key, or the value that it found.

@@ -26,12 +26,16 @@ export function checkedNames(
 /** The readers take these columns by their own titles. */
 const ALSO_READ = /^(isFound|ok|success|err|error|owner)$/i;
 
+export function isReadColumn(name: string): boolean {
+  return isFieldName(name) || ALSO_READ.test(name);
+}
+
 /** A note on a column that is not read, if it has words such as `false` or `timeout`. */
 export function noteOnColumn(
   name: string,
   rows: readonly { readonly line: number; readonly cells: Readonly<Record<string, string>> }[],
 ): string[] {
-  if (isFieldName(name) || ALSO_READ.test(name)) return [];
+  if (isReadColumn(name)) return [];
   return noteOn(
     rows.filter(({ cells }) => (cells[name] ?? '') !== '' && outcomeIn(cells[name]) !== undefined),
     `the column ${name} is not read, and has words such as true, false or timeout`,

@@ -31,7 +31,7 @@ import { isWrapper, unwrapped, withPlainValues } from './wrapped.ts';
  * where `value` is what a read returned, and any other event may have an `output`.
  *
  * A user's own model gets an operation's `input` as it is, with any `kind`. From events, it gets the `f` as the kind and the
- * other fields as the input. The output is the `output` of the event that ends the operation, or else that event's `value`.
+ * other fields as the input. The output is the `output` of the event that ends the operation, or else that event's `value` or `result`.
  *
  * @throws {HistoryFileError} for anything but operations and events in JSON
  */

@@ -215,7 +215,10 @@ function endingOf(
     return isMismatch ? { outcome: 'ok', output: false } : { outcome: 'fail' };
   }
   if (model === 'own') {
-    return { outcome: 'ok', output: fields['output'] ?? fields['value'] ?? null };
+    return {
+      outcome: 'ok',
+      output: fields['output'] ?? fields['value'] ?? fields['result'] ?? null,
+    };
   }
   // These operations take no lone true or false as their input.
   const { value, output } = fields;

@@ -13,6 +13,7 @@ import { HistoryFileError } from './problem.ts';
 import { looksLikeTable, readTable } from './table.ts';
 import { readTraceHistory } from './trace.ts';
 import type { Meaning } from './trace-operations.ts';
+import { notesOnUnreadKey } from './unread-key.ts';
 import type { Vocabulary } from './vocabulary.ts';
 import type { WholeOperations } from './whole-operations.ts';
 
@@ -79,7 +80,14 @@ export function readHistoryFile(
   }
   const events = options.needsTimes === true ? withTimes(read) : read;
   const log = historyOfLog(events, model, options.failedCas);
-  return { ...log, format, notes: [...events.notes, ...notesOnHistory(log.history)] };
+  const invoked =
+    events.isJepsen || log.isKeyed ? [] : events.events.filter(({ type }) => type === 'invoke');
+  const notes = [
+    ...events.notes,
+    ...notesOnUnreadKey(invoked, model),
+    ...notesOnHistory(log.history),
+  ];
+  return { ...log, format, notes };
 }
 
 function asMismatch(operation: Operation): Operation {

@@ -2,7 +2,9 @@
 
 import type { Operation } from '../history.ts';
 import { tiedPredecessors } from '../process-order.ts';
-import { answersTruth, isAnswer, isOk } from './answer.ts';
+import { answersTruth, errorIn, isAnswer, isOk } from './answer.ts';
+import { quoted } from './lines.ts';
+import { mayMeanMissingKey } from './missing-key.ts';
 import type { RowOutcomes } from './row-outcome.ts';
 import { type Fields, kindIn, returnsValue, type Vocabulary } from './vocabulary.ts';
 
@@ -22,6 +24,20 @@ export function noteOnUnsure(rows: readonly { readonly line: number }[]): string
     rows,
     'an operation with an error or without success counts as unknown',
     'a field outcome can say ok or fail',
+  );
+}
+
+/** A lost write shows only if its read counts. */
+function noteOnMissingKey(
+  unsure: readonly { readonly line: number; readonly fields: Fields }[],
+): string[] {
+  const reads = unsure.filter(
+    ({ fields }) => returnsValue(kindIn(fields)) && mayMeanMissingKey(errorIn(fields)),
+  );
+  return noteOn(
+    reads,
+    `a read with the error ${quoted(errorIn(reads[0]?.fields ?? {}))} is not checked`,
+    'if its key was missing, write the error "not found"',
   );
 }
 
@@ -60,6 +76,7 @@ export function notesOnRows(
   });
   return [
     ...noteOnUnsure(unsure),
+    ...noteOnMissingKey(unsure),
     ...noteOn(
       ofOneInstant,
       'operations of one client at one instant count in the order of their rows',

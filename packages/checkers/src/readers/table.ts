@@ -3,10 +3,11 @@ import { withFoundDecided } from './answer.ts';
 import { type EventLog, eventOf, inOrder } from './event.ts';
 import { checkedNames, noteOnColumn } from './columns.ts';
 import { aliasesOf, fieldNames } from './field-names.ts';
+import { isNullText } from './missing-key.ts';
 import { isEntryType } from './pairing.ts';
 import { HistoryFileError } from './problem.ts';
 import { noteOn } from './row-notes.ts';
-import type { Fields, Vocabulary } from './vocabulary.ts';
+import { type Fields, kindIn, returnsValue, type Vocabulary } from './vocabulary.ts';
 import { type WholeOperations, wholeOperations } from './whole-operations.ts';
 
 interface Row {
@@ -40,10 +41,11 @@ export function looksLikeTable(text: string): boolean {
  * @throws {HistoryFileError} for a missing column or a row that cannot be read
  */
 export function readTable(text: string, model: Vocabulary): EventLog | WholeOperations {
-  const rows = withFoundDecided(
+  const written = withFoundDecided(
     (isFlag) => rowsOf(text, isFlag && model !== 'own'),
     ({ cells }) => cells,
   );
+  const rows = model === 'own' ? written : withPlainNulls(written, model);
   if (rows.length === 0) {
     throw new HistoryFileError(1, 'the table has the names of its columns and no rows');
   }
@@ -64,6 +66,26 @@ export function readTable(text: string, model: Vocabulary): EventLog | WholeOper
   const isLog = rows.some(({ cells }) => isEntryType(cells['type']?.toLowerCase() ?? ''));
   const read = isLog ? eventsOf(rows, model) : operationsOf(rows, named, model);
   return { ...read, notes: [...(read.notes ?? []), ...rounded, ...unread] };
+}
+
+/** A read of `NULL` or `None` found nothing, unless a row wrote that text. */
+function withPlainNulls(rows: readonly Row[], model: Vocabulary): readonly Row[] {
+  const isRead = ({ cells }: Row): boolean => returnsValue(kindIn(cells));
+  const texts = new Set(
+    rows.flatMap((row) => (isRead(row) ? [] : [row.cells['value'], row.cells['to']])),
+  );
+  const nothing = model === 'kv' ? '' : 'null';
+  return rows.map((row) => {
+    const nulls = ['output', 'value'].filter((name) => {
+      const cell = row.cells[name] ?? '';
+      return isNullText(cell) && !texts.has(cell) && isRead(row);
+    });
+    if (nulls.length === 0) return row;
+    return {
+      ...row,
+      cells: { ...row.cells, ...Object.fromEntries(nulls.map((name) => [name, nothing])) },
+    };
+  });
 }
 
 const TIMES = ['time', 'invokedAt', 'returnedAt'];

@@ -4,6 +4,7 @@ import { timeIn } from './event.ts';
 import { HistoryFileError } from './problem.ts';
 import { notesOnRows } from './row-notes.ts';
 import { outcomeIn, RowOutcomes } from './row-outcome.ts';
+import { notesOnUnreadKey } from './unread-key.ts';
 import { type Fields, inputOf, kindIn, type Vocabulary } from './vocabulary.ts';
 
 /** An operation with its beginning and its end in one record. The fields have the names of `fieldNames`. */
@@ -35,7 +36,8 @@ export function wholeOperations(rows: readonly Row[], model: Vocabulary): WholeO
   );
   const plain = withPlainAnswers(rows, model);
   const history = plain.map((row, at) => operationOf(row, at + 1, model, outcomes, isKeyed));
-  return { history, isKeyed, notes: notesOnRows(plain, history, model, outcomes) };
+  const notes = [...notesOnRows(plain, history, model, outcomes), ...notesOnUnreadKey(rows, model)];
+  return { history, isKeyed, notes };
 }
 
 /** Reads a count in quotes as a number, and 1 and 0 as true and false unless other numbers stand in their place. */
