@@ -142,7 +142,7 @@ Play it again  npx netsplit replay .netsplit/explorations/model.trace.ndjson
     const round = written(counter(never, 'n === 2 ? 1 : n + 1'));
     const { exitCode, stdout } = await typed(round, 'explore', 'model.ts');
     expect(stdout).toContain('Not eventually "twenty"');
-    expect(stdout).toContain('and so on for ever, from 1 again');
+    expect(stdout).toMatch(/ 3  count\n +n: 2 → 1\n +and so on for ever, from 1 again/);
     expect(exitCode).toBe(1);
   });
 

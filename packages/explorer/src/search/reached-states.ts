@@ -142,8 +142,10 @@ export class ReachedStates<State, Action> {
   /** The run through these states, each a successor of the previous one. It may end in a loop. */
   runThrough(path: readonly number[], loopsTo?: number): Run<State, Action> {
     const row = emptyRow();
-    const steps = path.map((state, at): Step<State, Action> => {
-      const before = path[at - 1];
+    const again = loopsTo === undefined ? undefined : path[loopsTo];
+    const whole = again === undefined ? path : [...path, again];
+    const steps = whole.map((state, at): Step<State, Action> => {
+      const before = whole[at - 1];
       const action = before === undefined ? undefined : this.#actionBetween(before, state);
       this.store.read(state, row);
       return {
@@ -151,7 +153,8 @@ export class ReachedStates<State, Action> {
         state: this.space.state(row),
       };
     });
-    return loopsTo === undefined ? { steps } : { steps, loopsTo };
+    const closingStep = again === undefined ? undefined : steps.pop();
+    return closingStep === undefined ? { steps } : { steps, loopsTo, closingStep };
   }
 
   #actionBetween(before: number, state: number): Action {

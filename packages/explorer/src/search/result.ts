@@ -60,6 +60,8 @@ export interface Run<State, Action> {
    * If the run loops forever: the index of the step whose state is reached again after the last step.
    */
   readonly loopsTo?: number;
+  /** If the run loops forever: the step from the last state back to that one. */
+  readonly closingStep?: Step<State, Action>;
 }
 
 /** A step of a run: the action, and the state after it. */

@@ -31,7 +31,8 @@ export function traceOfRun<State, Action>(
   { property, run }: BrokenRun<State, Action>,
   file: string,
 ): string {
-  const [first, ...steps] = run.steps;
+  const played = run.closingStep === undefined ? run.steps : [...run.steps, run.closingStep];
+  const [first, ...steps] = played;
   const origin: ModelOrigin = {
     kind: 'model',
     file,
@@ -45,7 +46,7 @@ export function traceOfRun<State, Action>(
   const node = 'model';
   const simulation = new Simulation({
     seed: 1,
-    nodes: [{ id: node, role: model.name, create: () => stepping(run) }],
+    nodes: [{ id: node, role: model.name, create: () => stepping({ steps: played }) }],
     record,
   });
   for (const [at, { action, label }] of steps.entries()) {

@@ -100,6 +100,7 @@ export function documentOf(
               state: plainJson(state),
             })),
             ...(run.loopsTo === undefined ? {} : { loopsTo: run.loopsTo }),
+            ...(run.closingStep && { closingAction: plainJson(run.closingStep.action) }),
           }),
     })),
   };
@@ -120,7 +121,7 @@ function sayProperty({ kind, name, verdict, why, run }: Property, terminal: Term
 
 function sayCounterexample(
   { kind, name, why }: Property,
-  { steps, loopsTo }: Run<unknown, unknown>,
+  { steps: open, loopsTo, closingStep }: Run<unknown, unknown>,
   terminal: Terminal,
   shown: (state: unknown) => unknown,
 ): void {
@@ -128,6 +129,7 @@ function sayCounterexample(
   terminal.say();
   const reason = why === undefined || why === '' ? '' : `: ${why}`;
   terminal.say(red(wrap(`${FAILED[kind]} "${name}"${reason}`, terminal.columns)));
+  const steps = closingStep === undefined ? open : [...open, closingStep];
   const [first] = steps;
   terminal.say(`${dim('  0')}  ${bold('at the start')}`);
   for (const { path, after } of changes({}, shown(first?.state))) {
