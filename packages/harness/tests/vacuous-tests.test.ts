@@ -210,6 +210,26 @@ test.each<[string, () => unknown]>([
   ['no option "workload"', () => exploring({ workload: [], properties: [] })],
   ['no property sees the outputs "done"', () => exploreReporters({ ticks: 0 })],
   ['no node has the output "Done"', () => exploreReporters({ ticks: 0, outputs: ['Done'] })],
+  [
+    'no node has the output "finished"',
+    () => exploreReporters({ ticks: 0, outputs: ['finished'] }),
+  ],
+  ['a tick takes 1 ms', () => exploreReporters({ ticks: 3, outputs: ['done'] })],
+  [
+    'insideHandlers has no effect',
+    () => exploreReporters({ ticks: 0, outputs: [], faults: { insideHandlers: true } }),
+  ],
+  ...[
+    class Lease extends Store {
+      isOver = (): boolean => Date.now() > 0;
+    },
+    class Expiry extends Store {
+      expire = (): unknown => setTimeout(() => {}, 50);
+    },
+  ].map((Own): [string, () => unknown] => [
+    `${Own.name} calls ${Own.name === 'Lease' ? 'Date.now' : 'setTimeout'}`,
+    () => subjectOf({ store: class extends Own {} as typeof Store }),
+  ]),
   ['the clock stands still', () => exploreReporters({ outputs: ['done'] })],
   [
     'returned "a stale read"',

@@ -1,4 +1,5 @@
 import { warnOnce } from '@netsplit/simulator/parts';
+import { reasonIn } from './verdict-reason.ts';
 
 /** The verdicts of checkers that let a run pass, and those that fail it. */
 const GOOD_VERDICTS: readonly unknown[] = ['holds', 'linearizable', 'sequential'];
@@ -18,21 +19,25 @@ const verdictOf = (value: unknown): unknown => fieldsOf(value).verdict;
 export function sureFinding(returned: unknown): string | undefined {
   if (returned instanceof Error) return String(returned);
   const verdict = verdictOf(returned);
-  return isBadVerdict(verdict) ? `the verdict ${String(verdict)}` : undefined;
+  return isBadVerdict(verdict)
+    ? `the verdict ${String(verdict)}${reasonIn(Object(returned))}`
+    : undefined;
 }
 
 /** The sentence for a `check` of a run that returned a verdict which is not good, such as `unknown`. */
 export function doubtOf(returned: unknown): string | undefined {
   const verdict = verdictOf(returned);
   const isGood = typeof verdict !== 'string' || GOOD_VERDICTS.includes(verdict);
-  return isGood ? undefined : `check returned the verdict ${verdict}`;
+  return isGood ? undefined : `check returned the verdict ${verdict}${reasonIn(Object(returned))}`;
 }
 
 /** The sentence for a `check` that returned its finding, as a property of the explorer does. */
 export function complaintOf(returned: unknown): string | undefined {
   if (typeof returned === 'string') return `check returned "${returned}"`;
-  const bad = Array.isArray(returned) ? returned.map(verdictOf).find(isBadVerdict) : undefined;
-  if (bad !== undefined) return `check returned a list with the verdict ${String(bad)}`;
+  const bad = Array.isArray(returned)
+    ? returned.find((one) => isBadVerdict(verdictOf(one)))
+    : undefined;
+  if (bad !== undefined) return `check returned a list with ${sureFinding(bad)}`;
   const { ok } = fieldsOf(returned);
   const isFinding = (one: unknown) =>
     one === false || typeof one === 'string' || sureFinding(one) !== undefined;

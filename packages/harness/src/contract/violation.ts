@@ -1,5 +1,11 @@
 import type { NodeId, RequestId } from '@netsplit/simulator';
 
+/** A step of a search in which all clocks advance. It is no event, so no trace has it. */
+export interface Tick {
+  readonly afterEvent: number;
+  readonly ms: number;
+}
+
 /** The event that shows a violation, if there is one, and advice. */
 interface Moment {
   /** The number of the event that shows the violation. */
@@ -10,6 +16,8 @@ interface Moment {
   readonly noticedAt?: number;
   /** Advice for exactly this violation. It takes precedence over the advice of the test. */
   readonly advice?: string;
+  /** The ticks of a run that a search found. */
+  readonly ticks?: readonly Tick[];
 }
 
 /** A failure of a run as data. `sentence` is the message for a person. */

@@ -1,12 +1,24 @@
 import type { ExploredCluster, NodesUsed } from '@netsplit/explorer';
 import { warnOnce } from '@netsplit/simulator/parts';
 
-/** Warns if an exploration may have passed only because it hides outputs from its properties, or stops the clock. */
+/** Warns if an exploration may have passed only because it hides outputs from its properties, or lacks time or crashes. */
 export function warnOfBlindSpots(
-  { outputs, operations, ticks }: Pick<ExploredCluster, 'outputs' | 'operations' | 'ticks'>,
+  {
+    outputs,
+    operations,
+    ticks,
+    tickMs,
+    faults,
+  }: Pick<ExploredCluster, 'outputs' | 'operations' | 'ticks' | 'tickMs' | 'faults'>,
   used: NodesUsed | undefined,
 ): void {
+  if (faults?.insideHandlers === true && (faults.crashes ?? 0) === 0) {
+    warnOnce('insideHandlers has no effect in this exploration: give crashes, too');
+  }
   if (used === undefined) return;
+  if (used.hasReadClock && (ticks ?? 0) > 0 && tickMs === undefined) {
+    warnOnce('a node reads the clock, and a tick takes 1 ms in this exploration: give tickMs');
+  }
   if (used.hasReadClock && ticks === undefined) {
     warnOnce(
       'a node reads the clock, and the clock stands still in this exploration: give ticks and tickMs, or ticks: 0',
@@ -15,8 +27,11 @@ export function warnOfBlindSpots(
   const kept = new Set([...(outputs ?? []), operations?.begin, operations?.end]);
   const hidden = used.outputKinds.filter((kind) => !kept.has(kind));
   if (hidden.length === 0) return;
-  const missing = outputs?.find(
-    (kind) => !used.outputKinds.includes(kind) && hidden.some((other) => isAlike(kind, other)),
+  const absent = (outputs ?? []).filter((kind) => !used.outputKinds.includes(kind));
+  const seesNone = absent.length === outputs?.length;
+  const missing = absent.find(
+    (kind) =>
+      (seesNone && !OF_A_FAILURE.test(kind)) || hidden.some((other) => isAlike(kind, other)),
   );
   if (outputs === undefined) {
     warnOnce(
@@ -27,7 +42,9 @@ export function warnOfBlindSpots(
   }
 }
 
-/** Right code may never have a listed output, such as `error`. So only a similar name suggests a slip. */
+/** Right code may never have such an output. So only a similar name suggests a slip. */
+const OF_A_FAILURE = /err|fail|violat|conflict|bad|wrong|stale|lost|dup|twice|alarm|panic|broken/i;
+
 function isAlike(one: string, other: string): boolean {
   return one.slice(0, 3).toLowerCase() === other.slice(0, 3).toLowerCase();
 }

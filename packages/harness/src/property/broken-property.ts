@@ -19,7 +19,7 @@ import type { LabTest } from '../testing/lab-test.ts';
 import type { Origin } from '../report/recording/record.ts';
 import { TestExecution } from '../testing/test-execution.ts';
 import { UNMET_WORDS } from '../contract/unmet-words.ts';
-import { Violated } from '../contract/violation.ts';
+import { type Tick, Violated } from '../contract/violation.ts';
 
 /**
  * Plays the run that breaks a property in a cluster, so that it can be reported, recorded and viewed, and ends it with the violation.
@@ -36,13 +36,14 @@ export async function playBroken<P extends Protocol>(
     properties = [],
   }: { readonly violates: string; readonly properties?: Exploration['properties'] },
 ): Promise<never> {
-  const steps = broken.run?.steps ?? [];
-  const cluster = await play(subject, played, broken);
+  const steps = stepsOf(broken);
+  const { cluster, ticks } = await play(subject, played, broken);
   const advice = properties.find(({ name }) => name === broken.name)?.advice;
   const at = {
     event: cluster.eventCount,
     atMs: cluster.nowMs,
     ...(advice !== undefined && { advice }),
+    ...(ticks.length > 0 && { ticks }),
   };
   // A test states one rule. If it checks several, only the property's own name is sure to be the broken one.
   const hasSeveral = properties.filter(({ kind }) => kind !== 'sometimes').length > 1;
@@ -56,8 +57,8 @@ export async function playBroken<P extends Protocol>(
 async function play<P extends Protocol>(
   subject: Subject<P>,
   { nodes, network, requests = [], tickMs, draws, seed }: PlayedCluster<P>,
-  { run }: BrokenProperty,
-): Promise<Cluster<P>> {
+  broken: BrokenProperty,
+): Promise<{ readonly cluster: Cluster<P>; readonly ticks: readonly Tick[] }> {
   const scheduler = new ManualScheduler();
   const inputs = seed === AS_SEARCHED ? new SearchedInputs(draws, tickMs) : undefined;
   const cluster = subject.cluster({
@@ -67,16 +68,26 @@ async function play<P extends Protocol>(
     ...(seed !== undefined && { seed }),
     ...(inputs !== undefined && { inputs }),
   });
-  const steps = run?.steps ?? [];
+  const steps = stepsOf(broken);
+  const ticks: Tick[] = [];
   await playOut(
     cluster,
     scheduler,
     network === 'set' ? withCopies(steps) : steps,
     requests,
     tickMs,
-    (action) => inputs?.begin(action),
+    (action) => {
+      if (action.kind === 'tick') ticks.push({ afterEvent: cluster.eventCount, ms: tickMs ?? 1 });
+      inputs?.begin(action);
+    },
   );
-  return cluster;
+  return { cluster, ticks };
+}
+
+/** The steps of a run, with the one that closes its loop. */
+function stepsOf({ run }: BrokenProperty): NonNullable<BrokenProperty['run']>['steps'] {
+  const { steps = [], closingStep } = run ?? {};
+  return closingStep === undefined ? steps : [...steps, closingStep];
 }
 
 /**
@@ -110,7 +121,7 @@ export async function recordBroken(
       ...(run === undefined
         ? {}
         : {
-            run: { steps: run.steps.map(({ action }) => ({ action })), loopsTo: run.loopsTo },
+            run: { steps: stepsOf(broken).map(({ action }) => ({ action })), loopsTo: run.loopsTo },
           }),
     },
   };
@@ -130,10 +141,11 @@ export async function recordBroken(
   return text.toString();
 }
 
-function sentenceOf({ kind, name, why, run }: BrokenProperty): string {
+function sentenceOf(broken: BrokenProperty): string {
+  const { kind, name, why, run } = broken;
   if (kind === 'always') return why ?? `${UNMET_WORDS.always.said}${name}`;
   if (kind === 'sometimes') return `${UNMET_WORDS.sometimes.said}${name}`;
-  const steps = (run?.steps.length ?? 1) - 1;
+  const steps = stepsOf(broken).length - 1;
   const end =
     run?.loopsTo === undefined
       ? 'here a run ends, because no further step is due'

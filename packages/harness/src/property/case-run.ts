@@ -6,6 +6,7 @@ import type { Subject } from '../subject/subject.ts';
 import type { Protocol } from '../contract/contract.ts';
 import { isAssertion } from '../contract/condition.ts';
 import { complaintOf, doubtOf } from '../contract/returned-finding.ts';
+import { culpritIn } from '../contract/verdict-reason.ts';
 
 /** Runs one case from beginning to end. */
 export async function runCase<P extends Protocol>(
@@ -33,7 +34,10 @@ export async function runCase<P extends Protocol>(
   try {
     const returned = await spec.check?.(cluster, scene);
     const complaint = complaintOf(returned) ?? doubtOf(returned);
-    if (complaint !== undefined) cluster.expect(false, complaint);
+    if (complaint !== undefined) {
+      const culprit = culpritIn(returned, cluster.operations);
+      cluster.expect(false, complaint + (culprit?.words ?? ''), culprit?.operation);
+    }
   } catch (thrown) {
     if (isAssertion(thrown)) cluster.expect(false, thrown.message);
     throw thrown;

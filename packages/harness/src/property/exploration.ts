@@ -24,6 +24,7 @@ export interface BrokenProperty {
   readonly run?: {
     readonly steps: readonly { readonly action?: ClusterAction; readonly state?: ClusterState }[];
     readonly loopsTo?: number;
+    readonly closingStep?: { readonly action?: ClusterAction; readonly state?: ClusterState };
   };
 }
 

@@ -3,6 +3,7 @@ import { createValueCodec, hostNode, messageOf, Node, type NodeFactory } from '@
 import { warnOnce } from '@netsplit/simulator/parts';
 import { HostedCluster } from '../cluster/hosted-cluster.ts';
 import { NO_LAB, type Subject } from './subject.ts';
+import { warnOfRealTime } from './real-time.ts';
 import { CalledFunctions } from './called-functions.ts';
 import type { Contract } from '../contract/contract.ts';
 import { factoryOf } from '../contract/given-node.ts';
@@ -90,6 +91,7 @@ export function subjectOf(
   const { name = 'classes', lab = NO_LAB, guard = (run) => run(), functions = {} } = about;
   const roles = Object.fromEntries(Object.keys(classes).map((role) => [role, role]));
   Object.values(classes).forEach(warnOfSecondCopy);
+  if (lab === NO_LAB) Object.values(classes).forEach(warnOfRealTime);
   return subjectFor({
     name,
     codeHash: '',

@@ -223,10 +223,22 @@ export function toTheDead(asked: Asked, trace: Trace): Stall | undefined {
       ),
   );
   if (asksAnother) return undefined;
+  const conclusion = `${asked.node} has sent its ${nameOf(last.message)} to ${last.node} ${times} times since #${first.n}, and to no other node: ${last.node} is down`;
+  const end = trace.events.findLast(
+    ({ node, kind, stopped }) => node === last.node && (kind === 'start' || stopped !== undefined),
+  );
+  if (end?.stopped !== undefined) {
+    return {
+      at: end,
+      events: [asked, first, last],
+      conclusion: `${conclusion}, because an error of its disk stopped it in #${end.n}`,
+      advice: `Catch that DiskError if ${last.node} can go on without the value. Otherwise let ${asked.node} ask another node when no answer comes.`,
+    };
+  }
   return {
     at: first,
     events: [asked, last],
-    conclusion: `${asked.node} has sent its ${nameOf(last.message)} to ${last.node} ${times} times since #${first.n}, and to no other node: ${last.node} is down`,
+    conclusion,
     advice: `If another node can answer in place of ${last.node}, let ${asked.node} ask that one when no answer comes. Otherwise find out why ${asked.node} still needs ${last.node}.`,
   };
 }

@@ -130,7 +130,7 @@ function retryTimerOf(
       advice:
         retry !== undefined
           ? `onTimer did send at #${retry.n}. Find the condition that skips this in #${end.n}: a retry may be lost too, so only an answer ends the retries.`
-          : `Let ${node} send again in onTimer, and set the timer again. If your code has these lines, they were not reached: the method has to be called onTimer, and it gets the name as the string '${end.timer}'.`,
+          : `Let ${node} send again in onTimer, and set the timer again. If your code has these lines, they were not reached: look for an early return. The method has to be called onTimer, and it gets the name as the string '${end.timer}'.`,
     };
   }
   const [instead] = timersSetIn(end);

@@ -4,6 +4,23 @@ import { listed } from '../words/listed.ts';
 
 const MOST_KEYS = 4;
 
+/** The later crash that loses a write which a node had made, and not synced, by this event. */
+export function crashThatUndoes({ n, node }: TraceEvent, trace: Trace): TraceEvent | undefined {
+  const ofDisk = (event: TraceEvent) =>
+    event.node === node
+      ? event.effects.filter((one) => one.do === 'write' || one.do === 'sync')
+      : [];
+  const last = trace.events.findLast((event) => event.n <= n && ofDisk(event).length > 0);
+  if (last === undefined || ofDisk(last).at(-1)?.do !== 'write') return undefined;
+  const next = trace.events
+    .slice(trace.positionOf(last.n) + 1)
+    .find(
+      (event) =>
+        crashIn(event, trace)?.node === node || ofDisk(event).some((one) => one.do === 'sync'),
+    );
+  return next !== undefined && next.n > n && lostWriteWords(next, trace) !== '' ? next : undefined;
+}
+
 /**
  * The writes that a crash has lost: `; the write of vote was not synced, and is lost`. Empty for other events. A trace
  * lists them itself only for torn and reordered disks.

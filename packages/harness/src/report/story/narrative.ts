@@ -15,6 +15,7 @@ import { doubledWords } from '../events/doubled-message.ts';
 import { endlessLoopIn } from './endless-loop.ts';
 import { errorCauseAt } from './error-cause.ts';
 import { lateCopyAt } from './late-copy.ts';
+import { crashThatUndoes } from './lost-writes.ts';
 import { isLostSend } from '../events/loss.ts';
 import { nodesIn, numberedIn } from '../words/named.ts';
 import { type IsOwnField, withOwnFields } from './own-fields.ts';
@@ -96,6 +97,10 @@ export function storyOf(
     : sideStepsOf(shown, named, trace, kind);
   const said = findingOf(violation);
   const suspects = violation.kind === 'runaway' ? [] : suspectsOf(shown, trace, said);
+  // An answer may have been right until a crash.
+  const answers =
+    violation.kind === 'expectation' ? [...named, ...beside, ...shown].filter(isShown) : [];
+  const undoing = answers.map((answer) => crashThatUndoes(answer, trace)).findLast(Boolean);
   const added = [
     ...new Set([
       ...named,
@@ -103,11 +108,12 @@ export function storyOf(
       ...suspects,
       ...effectsOf(steps, trace),
       ...(copy?.events ?? []),
+      ...(undoing === undefined ? [] : [undoing]),
     ]),
   ]
     .toSorted((one, other) => one.n - other.n)
     // The story of an idle node ends at its last event. The sentence may cite a later one.
-    .filter((event) => event.n < end || named.includes(event))
+    .filter((event) => event.n < end || named.includes(event) || event === undoing)
     .filter(({ n }) => !story.events.some((one) => one.n === n));
   const chosen = [...story.events, ...added.map((event) => toldEvent(event, trace))].filter(isTold);
   const all = chosen.filter(({ n }) => !isToldByStart(trace.eventAt(n), chosen, trace));

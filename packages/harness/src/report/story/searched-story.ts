@@ -16,10 +16,19 @@ export function searchedStory(story: Story, text: string, violation: Violation):
   const isNeverMet = violation.kind === 'expectation' && violation.isNeverMet === true;
   if (isNeverMet && trace.events.every(({ kind }) => kind === 'start'))
     return { script: [NO_RUN], events: [], printed: story.printed };
-  const steps = stepsOf(trace, story.until ?? Infinity).map(({ n, words }) => `at #${n} ${words}`);
+  const advances = new Map<number, number>();
+  for (const { afterEvent, ms } of violation.ticks ?? [])
+    advances.set(afterEvent, (advances.get(afterEvent) ?? 0) + ms);
+  const steps = [
+    ...stepsOf(trace, story.until ?? Infinity).map(({ n, words }) => ({
+      n,
+      line: `at #${n} ${words}`,
+    })),
+    ...[...advances].map(([n, ms]) => ({ n, line: `after #${n} all clocks advance by ${ms} ms` })),
+  ].toSorted((one, other) => one.n - other.n);
   return {
     ...story,
-    script: [ANY_ORDER, ...networkOf(trace), ...steps],
+    script: [ANY_ORDER, ...networkOf(trace), ...steps.map(({ line }) => line)],
     events: story.events.map((told, at) => withSending(told, story.events.slice(0, at), trace)),
   };
 }

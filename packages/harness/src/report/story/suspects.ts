@@ -3,6 +3,9 @@
 import { changesOf, nameOf, type Trace, type TraceEvent } from '@netsplit/simulator';
 import { earlierDeliveryOf } from '../events/doubled-message.ts';
 import { isBeside } from '../events/question.ts';
+import { isShown } from '../events/shown.ts';
+import { nodesIn } from '../words/named.ts';
+import { MOST_EVENTS } from './surroundings.ts';
 import { holds } from '../words/values.ts';
 
 /** The events before the end of a story that may have spoiled the state of its nodes. `said` is the violation's sentence. */
@@ -26,6 +29,7 @@ export function suspectsOf(
     own.findLast(isRestart) ?? changes.findLast(isRestart),
     changes.findLast(({ crashedAfter }) => crashedAfter !== undefined),
     ...(copy === undefined ? [] : [earlierDeliveryOf(copy, trace), copy]),
+    shown.length < MOST_EVENTS ? lastChangeOfRival(end, said, trace) : undefined,
     ...quotedIn(said).map((value) => lastRemovalOf(value, changes.slice(-FAR_BACK), trace)),
   ].filter((event) => event !== undefined);
 }
@@ -35,6 +39,16 @@ const LAST_CHANGES = 5;
 /** How many changes are searched for the removal of a value. */
 const FAR_BACK = 300;
 const MOST_QUOTED = 2;
+
+/** If a sentence sets the node of an event against one other node, the last change of that node is the other half of the conflict. */
+function lastChangeOfRival(end: TraceEvent, said: string, trace: Trace): TraceEvent | undefined {
+  const named = nodesIn(said, trace);
+  if (named.length !== 2 || !named.includes(end.node) || !isShown(end)) return undefined;
+  const rival = named.find((node) => node !== end.node);
+  return trace.events.findLast(
+    (event) => event.n < end.n && event.node === rival && isChange(event),
+  );
+}
 
 function isRestart(event: TraceEvent): boolean {
   return event.kind === 'start' && event.incarnation > 0;
