@@ -82,6 +82,10 @@ export function define(command: Command, context: Context, finish: Finish): void
       'keep the class in PostgreSQL, so that workers on other machines can help',
     )
     .option('--round <name>', 'name of the round (default: the lab)')
+    .option(
+      '--from <round>',
+      'begin the round with the hand-ins, decisions and options of this one',
+    )
     .option('--exam', 'leave hints, references and diagnosis out of the reports')
     .option('--no-trial', 'do not try new seeds with the lab’s own solution first')
     .option('--dry-run', 'list what would be graded, and do nothing')
@@ -111,6 +115,10 @@ export function define(command: Command, context: Context, finish: Finish): void
           'npx netsplit grade class/ --lab raft --out results/ --json 2> events.jsonl',
           'for programs: an event in each line',
         ],
+        [
+          'npx netsplit grade --lab raft --out results/ --round mended --from raft',
+          'again, after a test is mended',
+        ],
         ['npx netsplit grade worker --database postgres://…', 'help from another machine'],
         ['npx netsplit grade seeds --out results/', 'print the seeds after the round'],
         ['npx netsplit grade report --out results/ --rubric new.json', 'compute other points'],
@@ -126,6 +134,11 @@ export function define(command: Command, context: Context, finish: Finish): void
       if (rest.languages !== undefined && rest.unsafeNoJail === true) {
         throw new UsageError(
           '--languages and --unsafe-no-jail do not go together: programs are graded only in the jail.',
+        );
+      }
+      if (rest.from !== undefined && (one !== undefined || rest.dryRun === true)) {
+        throw new UsageError(
+          '--from needs the kept class, so it goes with neither --one nor --dry-run.',
         );
       }
       if (one !== undefined) {

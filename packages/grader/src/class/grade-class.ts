@@ -117,6 +117,10 @@ async function takeInClass(
     await beginIntake(store, round, paths);
     await leaveOut(found.leftOut);
     const before = await store.handIns(round);
+    // The hand-ins that came from an earlier round have no grading yet.
+    const carried = round.settings.from === undefined ? [] : before;
+    for (const hash of new Set(carried.map(({ submission }) => submission)))
+      if (hash !== '') await queue.askFirst(round, hash);
     const kept = new Map(before.map((handIn) => [handIn.id, handIn]));
     const lastOf = new Map(found.submissions.map((handedIn) => [handedIn.name, handedIn]));
     const differing: KeptHandIn[] = [];

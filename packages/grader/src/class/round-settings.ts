@@ -12,5 +12,7 @@ export const roundSettingsSchema = z.object({
   stories: z.int().min(0).optional(),
   /** Folder of a lab outside of the course, on the machine where the round began. */
   labDir: z.string().optional(),
+  /** The name of the round whose hand-ins and decisions this one began with. */
+  from: z.string().optional(),
 });
 export type RoundSettings = z.infer<typeof roundSettingsSchema>;

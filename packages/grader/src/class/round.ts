@@ -30,6 +30,8 @@ export interface RoundOptions {
   readonly languages?: readonly Language[] | undefined;
   /** Number of stories for a submission, each with its run. Default 3; none in an exam. */
   readonly stories?: number;
+  /** An earlier round of the lab. A new round begins with its hand-ins and decisions, and takes the omitted options from it. */
+  readonly from?: KeptRound | undefined;
   /** Skip the trial of new seeds with the lab's own solution. */
   readonly isUntried?: boolean;
   /** Aborts the trial; then no round begins. */
@@ -62,13 +64,15 @@ export class AnotherRound extends Error {
  * @throws {AnotherRound} if the existing round has another lab, or other tests, seeds or cases
  * @throws {HiddenTestsUnusable}
  */
-export async function openRound(store: ClassStore, options: RoundOptions): Promise<KeptRound> {
-  const kept = await store.round(options.name);
+export async function openRound(store: ClassStore, given: RoundOptions): Promise<KeptRound> {
+  const kept = await store.round(given.name);
   if (kept !== undefined) {
-    expectSame(kept, options, await termsOf(options, kept));
+    expectSame(kept, given, await termsOf(given, kept));
     return kept;
   }
-  const wanted = await termsOf(options);
+  const { from } = given;
+  const options = from === undefined ? given : withOptionsOf(from, given);
+  const wanted = await termsOf(options, from);
   const drawn = commitTo(await seedsOf(options, wanted.labTests));
   const round: Round = {
     name: options.name,
@@ -88,8 +92,21 @@ export async function openRound(store: ClassStore, options: RoundOptions): Promi
     ...(options.languages === undefined ? {} : { languages: options.languages }),
     ...(hidden === undefined ? {} : { hidden }),
     ...(options.isOutside === true ? { labDir: options.labDir } : {}),
+    ...(from && { from: from.round.name }),
   };
-  return store.beginRound(round, settings, drawn);
+  return store.beginRound(round, settings, drawn, from);
+}
+
+/** With the same seeds, only a changed test changes a verdict. The jail is never left out by inheritance. */
+function withOptionsOf({ round, settings }: KeptRound, given: RoundOptions): RoundOptions {
+  return {
+    ...given,
+    seeds: given.seeds ?? round.seeds,
+    runs: given.runs ?? round.runs,
+    isExam: given.isExam ?? round.isExam,
+    stories: given.stories ?? settings.stories,
+    languages: given.languages ?? settings.languages,
+  };
 }
 
 /** The given seeds, or new ones with which the lab's own solution passes if possible. */

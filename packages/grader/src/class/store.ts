@@ -3,6 +3,7 @@ import { type Verdict, verdictSchema } from '../grade/verdict.ts';
 import type { LeftOut } from '../intake/class-files.ts';
 import type { Submission } from '../intake/intake.ts';
 import { appendToAudit, type AuditEntry } from './audit.ts';
+import { carryOver } from './carry-over.ts';
 import type { ExportChange } from './later-export.ts';
 import {
   type Decision,
@@ -72,11 +73,16 @@ export class ClassStore {
     return row === undefined ? undefined : roundOf(row);
   }
 
-  /** Begins a round, or returns the existing one of that name. */
+  /**
+   * Begins a round, or returns the existing one of that name.
+   *
+   * @param from a round whose class the new one begins with
+   */
   async beginRound(
     round: Round,
     settings: RoundSettings,
     { salt, commitment }: SeedSet,
+    from?: KeptRound,
   ): Promise<KeptRound> {
     await this.database.transaction(async (sql) => {
       const begun = await sql.query(
@@ -97,8 +103,12 @@ export class ClassStore {
           isExam: round.isExam,
           host: settings.host,
           commitment,
+          ...(from && { from: from.round.name }),
         },
       });
+      // In one transaction, because a round without its hand-ins would give every student 0.
+      const entry = { at: round.startedAt, round: round.name };
+      if (from) await carryOver(sql, { from: from.id, to: Number(begun[0]?.['id']) }, entry);
     });
     const kept = await this.round(round.name);
     if (kept === undefined) throw new Error(`Round ${round.name} was begun and is not there.`);

@@ -20,6 +20,7 @@ import { InputError, UsageError } from '../../errors.ts';
 import { readRules, type RulesOptions } from './gradebook.ts';
 import { count } from '../../terminal/count.ts';
 import { dryRun } from './dry-run.ts';
+import { roundToCarry, sayCarriedOver, warnOfLeftBehind } from './earlier-round.ts';
 import { expectJail } from './jail.ts';
 import { chosen } from './one-submission.ts';
 import { classCommand } from './class-command.ts';
@@ -52,6 +53,8 @@ export interface ClassOptions extends PlaceOptions, RulesOptions {
   /** Languages that are accepted besides TypeScript. */
   readonly languages?: readonly Language[] | undefined;
   readonly resume?: boolean;
+  /** The round whose class a new one begins with. */
+  readonly from?: string;
   readonly exam?: boolean;
   readonly dryRun?: boolean;
   readonly unsafeNoJail?: boolean;
@@ -75,7 +78,8 @@ export async function gradeTheClass(
     if (!existsSync(resolve(desk.cwd, path))) throw new InputError(`There is no ${path}.`);
     return resolve(desk.cwd, path);
   });
-  if (paths.length === 0 && options.resume !== true) {
+  const isContinued = options.resume === true || options.from !== undefined;
+  if (paths.length === 0 && !isContinued) {
     throw new UsageError(
       'Name what was handed in: archives, folders, or a folder full of them.',
       'For one: npx netsplit grade class/ --lab raft --out results/. A single one: --one alice.zip',
@@ -101,18 +105,25 @@ export async function gradeTheClass(
   if (options.unsafeNoJail !== true && options.jobs !== 0) await expectJail(options.languages);
   const grader = await import('@netsplit/grader');
   terminal.status('opening the class');
-  const store = await grader.openClass(place, { mustExist: options.resume });
+  const store = await grader.openClass(place, { mustExist: isContinued });
   const { signal, release } = untilStopped();
   try {
     const rounds = await store.rounds();
     // Without hand-ins, a new round would give every student 0.
-    if (paths.length === 0) roundNamed(wanted.name, rounds);
+    if (paths.length === 0 && options.from === undefined) roundNamed(wanted.name, rounds);
+    const from =
+      options.from === undefined ? undefined : await roundToCarry(store, options.from, wanted);
+    await expectLanguages(
+      options.languages === undefined ? from?.settings.languages : undefined,
+      options,
+    );
     const earlier = rounds.find(({ round }) => round.name === wanted.name);
     const server = options.database && withoutPassword(options.database);
     if (server !== undefined) expectSameRound(out, wanted.name, earlier, server);
     const trials: Trial[] = [];
     const round = await grader.openRound(store, {
       ...wanted,
+      from,
       isUntried: options.trial === false,
       signal,
       onTrial: (trial) => {
@@ -120,14 +131,23 @@ export async function gradeTheClass(
         terminal.status(`trying seeds on the lab’s own solution: ${trials.length}`);
       },
     });
+    if (earlier === undefined && from !== undefined)
+      await sayCarriedOver(
+        store,
+        round,
+        from,
+        { ...options, out, labTests: wanted.tests.length },
+        context,
+      );
     const given = await withRoundRules({ ...options, out }, store, round, context);
-    const rules = options.resume === true ? await asInLastReports(given, round, context) : given;
+    const rules = isContinued ? await asInLastReports(given, round, context) : given;
     const handIns = await store.handIns(round);
     warnOfOtherRound(round, rounds, paths.length > 0 ? handIns.length : 0, out, context);
-    if (earlier === undefined) await warnOfLeftDecisions(store, round, lastRoundIn(out), context);
+    if (earlier === undefined && from === undefined)
+      await warnOfLeftBehind(store, round, lastRoundIn(out), context);
     await noteLatestRound(out, store, round);
     noteRound(out, round, server);
-    announce(round, earlier !== undefined && (await areSeedsTold(store, round)), context);
+    announce(round, await areSeedsTold(store, round), context);
     const failed = failedBySolution(round, trials);
     warnOf(failed, round, { ...options, out }, context);
     const progress = new ClassProgress(terminal);
@@ -221,6 +241,19 @@ async function roundOptions(
   };
 }
 
+/** @throws {UsageError} if the languages of an earlier round cannot be graded with these options */
+async function expectLanguages(
+  languages: readonly Language[] | undefined,
+  { unsafeNoJail, jobs, from }: ClassOptions,
+): Promise<void> {
+  if (languages === undefined) return;
+  if (unsafeNoJail === true)
+    throw new UsageError(
+      `Round ${from} accepts ${languages.join(', ')}, and programs are graded only in the jail.`,
+    );
+  if (jobs !== 0) await expectJail(languages);
+}
+
 /** Warns if a folder gets another round than it had, or new hand-ins join a round that was graded into another folder. */
 function warnOfOtherRound(
   { round: { name, startedAt } }: KeptRound,
@@ -243,30 +276,6 @@ function warnOfOtherRound(
   );
 }
 
-/** Warns that the decisions of the folder's last round do not hold in a new round of the same lab. */
-async function warnOfLeftDecisions(
-  store: ClassStore,
-  { round: { name, lab } }: KeptRound,
-  last: string | undefined,
-  { terminal }: Context,
-): Promise<void> {
-  const before = (await store.rounds()).find(({ round }) => round.name === last);
-  if (before === undefined || last === name || before.round.lab !== lab) return;
-  const { rulingsOf } = await import('@netsplit/grader');
-  const { voided, overrides, comments } = rulingsOf(await store.decisions(before));
-  const left = [
-    count(voided.size, 'void test'),
-    count(overrides.length, 'override'),
-    count(comments.length, 'comment'),
-  ].filter((words) => !words.startsWith('0 '));
-  if (left.length === 0) return;
-  terminal.aside(
-    terminal.asideColours.yellow(
-      `The decisions of round ${last} do not hold in this round: ${left.join(', ')}. Make them again where they still apply.`,
-    ),
-  );
-}
-
 /** Prints the commitment to the seeds before the grading begins. */
 function announce({ round, commitment }: KeptRound, isTold: boolean, { terminal }: Context): void {
   const { dim, yellow } = terminal.colours;
@@ -282,7 +291,11 @@ function announce({ round, commitment }: KeptRound, isTold: boolean, { terminal 
   );
 }
 
-async function areSeedsTold(store: ClassStore, { round }: KeptRound): Promise<boolean> {
+async function areSeedsTold(store: ClassStore, { round, settings }: KeptRound): Promise<boolean> {
+  const from = settings.from === undefined ? undefined : await store.round(settings.from);
+  const hasItsSeeds =
+    from?.round.seeds.join() === round.seeds.join() && from.round.startedAt < round.startedAt;
+  if (hasItsSeeds && (await areSeedsTold(store, from))) return true;
   const { checkAudit } = await import('@netsplit/grader');
   const { entries } = await checkAudit(store.database);
   // A deleted round may have had the same name.
@@ -326,7 +339,7 @@ function warnOf(
     ),
   );
   terminal.aside(
-    `Is a hidden test wrong, or are ${runs} cases a property too few (--runs)? Begin another round with --round, or credit everybody: ${classCommand(`void ${first} --why "wrong test"`, options, context)}`,
+    `Is a hidden test wrong, or are ${runs} cases a property too few (--runs)? Begin another round with --round and --from, or credit everybody: ${classCommand(`void ${first} --why "wrong test"`, options, context)}`,
   );
 }
 

@@ -88,6 +88,17 @@ export function rememberOptions(options: Options, round: string, context: Contex
     assignment,
     writtenAt: new Date().toISOString(),
   });
+  write(out, kept);
+}
+
+/** Gives a new round the options of an earlier round's last reports. Its scores then go to the same assignment. */
+export function copyOptions(out: string, from: string, to: string): void {
+  const kept = keptIn(out);
+  kept.set(to, { assignment: from, ...kept.get(from) });
+  write(out, kept);
+}
+
+function write(out: string, kept: ReadonlyMap<string, Kept>): void {
   writeResult(join(out, FILE), `${JSON.stringify(Object.fromEntries(kept), undefined, 2)}\n`);
 }
 

@@ -61,7 +61,7 @@ async function regrade(
 ): Promise<ExitCode> {
   warnOfUnused(
     given,
-    ['hidden', 'seeds', 'runs', 'exam', 'languages', 'stories'],
+    ['hidden', 'seeds', 'runs', 'exam', 'languages', 'stories', 'from'],
     'regrade repeats the round with its own tests, seeds and options. For others, grade the class with a new --round.',
     context.terminal,
   );

@@ -81,7 +81,7 @@ async function report(given: ReportOptions, context: Context): Promise<ExitCode>
   }
   warnOfUnused(
     given,
-    ['hidden', 'seeds', 'runs', 'tests', 'exam', 'languages', 'stories'],
+    ['hidden', 'seeds', 'runs', 'tests', 'exam', 'languages', 'stories', 'from'],
     'A round keeps the options that it began with. For others, grade the class with a new --round.',
     context.terminal,
   );

@@ -26,16 +26,21 @@ export function lastRoundIn(out: string): string | undefined {
   return readLine(join(out, COMMITMENT))?.round;
 }
 
-/** The round of a folder that began last; `own` if none began later. A server also has the rounds of other folders. */
+/**
+ * The round of a folder that began last; `own` if none began later. A server also has the rounds of other folders.
+ *
+ * @param except the name of a round that has just begun, and does not count
+ */
 export async function latestRoundIn(
   out: string,
   store: ClassStore,
   own: KeptRound,
+  except?: string,
 ): Promise<Pick<Round, 'name' | 'startedAt'>> {
   const [noted, last] = [readLine(join(out, LATEST)), lastRoundIn(out)];
   const rounds = (await store.rounds())
     .map(({ round }) => round)
-    .filter(({ name }) => store.database.kind !== 'server' || name === last);
+    .filter(({ name }) => name !== except && (store.database.kind !== 'server' || name === last));
   return [...rounds, ...(noted ? [{ name: noted.round, startedAt: noted.word }] : [])].reduce(
     (latest, one) => (one.startedAt > latest.startedAt ? one : latest),
     own.round,

@@ -78,7 +78,7 @@ export async function sayRoundRules(
       warn(
         `roster.csv has moved ${fewIds(regrouped)} to other groups, and the scores of round ${name} follow. If those groups are for the next assignment, put the old ones back until its round has begun.`,
       );
-    if (existsSync(join(copies, RUBRIC))) return;
+    if (existsSync(join(copies, RUBRIC)) || round.settings.from !== undefined) return;
     const before = (await store.rounds()).findLast(({ id }) => id < round.id);
     if (before === undefined) return;
     const theirs = await copiesOf(before, out);
