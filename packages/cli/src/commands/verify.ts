@@ -146,7 +146,7 @@ async function verify(
     found.push(verification);
     say(verification, desk.wordFor(lab), terminal);
     if (labName === undefined) continue;
-    for (const remark of remarksOn(lab, catalogue)) {
+    for (const remark of await remarksOn(lab, catalogue)) {
       terminal.say(`  ${terminal.colours.yellow('!')} ${remark}`);
     }
   }
@@ -174,11 +174,12 @@ function say(verification: Verification, word: string, terminal: Terminal): void
   solution('the reference', reference);
   if (verification.anotherSolution) solution('the second solution', verification.anotherSolution);
   line(
-    starter.passed === 0 && starter.problem === undefined,
+    starter.failed === tests && starter.problem === undefined,
     `the starter fails ${starter.failed} of ${tests} tests`,
   );
   if (starter.problem !== undefined) terminal.say(indent(starter.problem));
   if (starter.passed > 0) terminal.say(indent(`it passes ${starter.passes.join(', ')}`));
+  for (const error of starter.errors ?? []) terminal.say(indent(error));
   const byRecord = mutants.byRecord ? `, ${mutants.byRecord} of them by their record` : '';
   line(
     mutants.missed.length === 0,
@@ -205,7 +206,9 @@ function say(verification: Verification, word: string, terminal: Terminal): void
     terminal.say(wrap(`changed since: ${names}`, terminal.columns, '      '));
   }
   if (readings.missing.length > 0) {
-    line(false, `the readings catalogue lacks ${readings.missing.join(', ')}`);
+    const lack = `the readings catalogue lacks ${readings.missing.join(', ')}`;
+    if (readings.isOutside === true) terminal.say(`  ${yellow('!')} ${lack}: reports show the id`);
+    else line(false, lack);
   }
 }
 

@@ -8,6 +8,10 @@ import { InputError } from '../errors.ts';
 export async function loadTests(lab: Lab): Promise<readonly LabTest[]> {
   const tests = await exported<LabTest>(lab, 'tests');
   const byId = new Map(tests.map((test) => [test.id, test]));
+  const doubled = tests.find((test) => byId.get(test.id) !== test);
+  if (doubled !== undefined) {
+    throw new InputError(`${lab.name}: two tests have the id ${doubled.id}.`);
+  }
   const listed = lab.manifest.tests.map(({ id }) => id);
   const unlisted = tests.map(({ id }) => id).filter((id) => !listed.includes(id));
   if (unlisted.length > 0) {

@@ -49,7 +49,7 @@ export interface Suspect {
 /** A mistake is named from this likeness on. All limits were chosen by measurement: docs/decisions/0012. */
 const LEAST_LIKENESS = 0.9;
 /** At least this many tests must show the same wrong result. Stalls do not count: many mistakes cause the same stall. */
-const FEWEST_ALIKE = 5;
+export const FEWEST_ALIKE = 5;
 /** These tests must fail in this many different ways. A single wrong result has many causes, however often it shows. */
 const FEWEST_MANNERS = 2;
 /** All other mutants must be less similar by this much. Otherwise other mistakes could cause the same failures. */

@@ -89,22 +89,31 @@ export const STARTER = 'the starter';
  * `STARTER` if the starter's record is missing or out of date.
  */
 export async function staleMutants(labDir: string): Promise<readonly string[]> {
+  return (await surveyMutants(labDir)).stale;
+}
+
+/** Like {@link staleMutants}, and also names the code that cannot be loaded. Such code is not stale, because it cannot be recorded. */
+export async function surveyMutants(
+  labDir: string,
+): Promise<{ readonly stale: readonly string[]; readonly unloadable: readonly string[] }> {
   const [names, table, tests] = await Promise.all([
     listMutants(labDir),
     tableOfPresentGiven(labDir),
     hashOfTests(labDir),
   ]);
-  if (names.length === 0) return Object.keys(table.mutants);
+  if (names.length === 0) return { stale: Object.keys(table.mutants), unloadable: [] };
   const stale: string[] = [];
+  const unloadable: string[] = [];
   const checks: CheckCache = new Map();
   const look = async (name: string, source: SubjectSource, known?: Failures): Promise<void> => {
-    // Code that cannot be loaded is skipped: `verify` reports it.
     const code = await codeOf({ labDir, source, checks }).catch(() => undefined);
-    if (code !== undefined && !isOf(known, tests, code)) stale.push(name);
+    if (code === undefined) unloadable.push(name);
+    else if (!isOf(known, tests, code)) stale.push(name);
   };
   await look(STARTER, 'starter', table.starter);
   for (const name of names) await look(name, { mutant: name }, table.mutants[name]);
-  return [...stale, ...Object.keys(table.mutants).filter((name) => !names.includes(name))];
+  const deleted = Object.keys(table.mutants).filter((name) => !names.includes(name));
+  return { stale: [...stale, ...deleted], unloadable };
 }
 
 /** The texts behind a record's hash (`of`), apart from the tests. */

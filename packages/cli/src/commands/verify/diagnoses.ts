@@ -17,7 +17,7 @@ export async function verifyDiagnoses(
     const rate = await rateOfDiagnoses(lab, tests, { seeds, made: mistakes, onStep });
     terminal.clearStatus();
     rates.push(rate);
-    sayRate(rate, terminal);
+    await sayRate(rate, terminal);
   }
   terminal.answer({ labs: rates });
   const [named, right] = [countOf(rates, 'named'), countOf(rates, 'right')];
@@ -32,7 +32,8 @@ function countOf(rates: readonly DiagnosisRate[], field: 'named' | 'right'): num
 }
 
 /** Prints how many diagnoses were right, by kind of mistake. */
-function sayRate({ lab, rows, misnamed }: DiagnosisRate, terminal: Terminal): void {
+async function sayRate({ lab, rows, misnamed }: DiagnosisRate, terminal: Terminal): Promise<void> {
+  const { FEWEST_ALIKE } = await import('@netsplit/harness');
   const { bold, dim } = terminal.colours;
   const line = (what: string, ...cells: readonly (string | number)[]): string =>
     `  ${what.padEnd(30)}${cells.map((cell) => String(cell).padStart(11)).join('')}`;
@@ -41,6 +42,12 @@ function sayRate({ lab, rows, misnamed }: DiagnosisRate, terminal: Terminal): vo
   for (const { what, submissions, named, right, common, silent } of rows) {
     terminal.say(line(what, submissions, named, right, common, silent));
   }
+  if (rows.every(({ named }) => named === 0))
+    terminal.say(
+      dim(
+        `  A mistake is named only if ${FEWEST_ALIKE} tests fail alike, so a lab with few tests gets no names.`,
+      ),
+    );
   for (const { mistake, said } of misnamed) {
     terminal.say(dim(`      ${mistake}: taken for ${said.join(', ')}`));
   }

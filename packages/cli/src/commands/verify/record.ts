@@ -18,7 +18,7 @@ export async function recordAll(
   { jobs, again }: { readonly jobs: number; readonly again: readonly string[] },
   terminal: Terminal,
 ): Promise<ExitCode> {
-  const { listMutants, recordFailures } = await import('@netsplit/harness');
+  const { listMutants, recordFailures, surveyMutants } = await import('@netsplit/harness');
   const done: { lab: string; recorded: readonly string[]; uncaught: readonly Uncaught[] }[] = [];
   for (const lab of labs) {
     terminal.progress(`${lab.name}: looking for changes`);
@@ -51,6 +51,8 @@ export async function recordAll(
     const run = mutants.length > MOST_NAMED ? `${mutants.length} mutants` : recorded.join(', ');
     const what = run === '' ? 'nothing has changed' : `tests ran on ${run}`;
     terminal.say(`${bold(lab.name)} ${what} ${dim('(mutants/failures.json)')}`);
+    for (const name of (await surveyMutants(lab.dir)).unloadable)
+      terminal.say(yellow(`  ! ${name} cannot be loaded, so it is not recorded: verify says why`));
     for (const one of uncaught) terminal.say(yellow(`  ! ${sentenceOf(one)}`));
   }
   terminal.answer({ labs: done });

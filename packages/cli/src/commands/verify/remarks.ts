@@ -4,10 +4,32 @@ import { join } from 'node:path';
 import type { Catalogue, Lab } from '@netsplit/course';
 import { shellWord } from '@netsplit/harness/shell-word';
 import { homeOf } from '../../workspace/desk.ts';
+import { loadTests } from '../../workspace/lab-code.ts';
 
 /** Findings that do not fail a lab, a sentence each. */
-export function remarksOn(lab: Lab, catalogue: Catalogue): readonly string[] {
-  return [...unknownSections(lab, catalogue), ...unformattedFiles(lab)];
+export async function remarksOn(lab: Lab, catalogue: Catalogue): Promise<readonly string[]> {
+  return [
+    ...unknownSections(lab, catalogue),
+    ...(await unknownWorks(lab, catalogue)),
+    ...unformattedFiles(lab),
+  ];
+}
+
+/** Students read these ids in reports. */
+async function unknownWorks(lab: Lab, catalogue: Catalogue): Promise<readonly string[]> {
+  const { listMutants, readMutant } = await import('@netsplit/harness');
+  const cited = (await loadTests(lab)).map(({ id, reading }) => [id, reading.work] as const);
+  for (const name of await listMutants(lab.dir)) {
+    // The check of the mutants reports a header that cannot be read.
+    const mutant = await readMutant(lab.dir, name).catch(() => undefined);
+    if (mutant !== undefined) cited.push([name, mutant.reading.work]);
+  }
+  const own = new Set(
+    lab.manifest.parts.flatMap(({ readings }) => readings.map(({ work }) => work)),
+  );
+  return cited
+    .filter(([, work]) => work !== '' && !catalogue.has(work) && !own.has(work))
+    .map(([name, work]) => `${name} cites ${work}, which neither the catalogue nor lab.json has`);
 }
 
 /** The catalogue lists only sections that labs of the course read. Another one may be new, or mistyped. */

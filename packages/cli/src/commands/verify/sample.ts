@@ -22,7 +22,7 @@ export function sampleOfTests(tests: readonly LabTest[], sample?: Sample): reado
 /**
  * The mutants to run: a sample of those that `mutants/failures.json` shows as caught, and all others.
  *
- * @param stale the mutants whose record is out of date
+ * @param stale the mutants whose record is out of date, or that cannot be loaded
  */
 export async function mutantsToRun(
   lab: Lab,

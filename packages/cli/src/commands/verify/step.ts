@@ -27,6 +27,8 @@ export interface StarterFinding {
   readonly of: 'starter';
   readonly problem?: string;
   readonly passes: readonly string[];
+  /** A sentence for each test that has thrown an error of its own; absent if there is none. */
+  readonly errors?: readonly string[];
 }
 
 interface MutantFinding {
@@ -98,7 +100,7 @@ async function checkSolution(
   // The second solution gets the seeds after those of the reference, so that the tests meet twice as many.
   const how =
     step.of === 'solution'
-      ? { seed: 1, runs, twiceUpToEvents }
+      ? { seed: 1, runs, twice: true, twiceUpToEvents }
       : { seed: seeds + 1, twice: false, ...(!isThorough && QUICK_LOOK) };
   const [result] = await runTests({ ...how, tests: meant, subject, repeat });
   return result?.status === 'failed' ? { ...step, failure: toSent(result) } : step;
@@ -110,10 +112,13 @@ async function checkStarter(
 ): Promise<StarterFinding> {
   if (subject === undefined) return { of: 'starter', problem, passes: [] };
   const passes: string[] = [];
+  const errors: string[] = [];
   for (const test of tests) {
-    if ((await violationOf(test, subject, 1)) === undefined) passes.push(test.id);
+    const violation = await violationOf(test, subject, 1);
+    if (violation === undefined) passes.push(test.id);
+    if (violation?.kind === 'test-error') errors.push(`in ${test.id}, ${violation.sentence}`);
   }
-  return { of: 'starter', passes };
+  return { of: 'starter', passes, ...(errors.length > 0 && { errors }) };
 }
 
 /** Says why a mutant counts as missed; undefined if it is caught with every seed. */

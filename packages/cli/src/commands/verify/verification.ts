@@ -1,12 +1,13 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Catalogue, type Lab, missingWorks } from '@netsplit/course';
+import { type Catalogue, findCourseHome, type Lab, missingWorks } from '@netsplit/course';
 import type { LabTest, TestResult } from '@netsplit/harness';
 import { loadTests } from '../../workspace/lab-code.ts';
 import { fromSent } from '../../threads/sent-result.ts';
 import { type SharedWork, shareOut } from '../../threads/share-out.ts';
 import type { VerifyData } from '../../threads/verify-step.ts';
 import { disagreements } from './agreement.ts';
+import { expectAwaits } from './missing-await.ts';
 import { mutantsToRun, type Sample, sampleOfTests } from './sample.ts';
 import { changedSinceSurvivors } from './survivors.ts';
 import {
@@ -25,7 +26,7 @@ export interface Verification {
   readonly reference: SolutionResult;
   /** Absent if the lab has no `another-solution/`. */
   readonly anotherSolution?: SolutionResult;
-  readonly starter: Count & { readonly passes: readonly string[] };
+  readonly starter: Count & Pick<StarterFinding, 'passes' | 'errors'>;
   readonly mutants: {
     readonly caught: number;
     readonly total: number;
@@ -37,8 +38,8 @@ export interface Verification {
   readonly failures: { readonly stale: readonly string[] };
   /** Files of the solution that have changed since `mutants/survivors.json` was written. */
   readonly survivors: { readonly stale: readonly string[] };
-  /** Works that the lab reads and the catalogue lacks. */
-  readonly readings: { readonly missing: readonly string[] };
+  /** Works that the lab reads and the catalogue lacks. A lab outside of a course has no catalogue to add them to. */
+  readonly readings: { readonly missing: readonly string[]; readonly isOutside?: true };
   /** Where the lab's files do not agree with each other: a sentence for each place. */
   readonly disagreements: readonly string[];
 }
@@ -99,13 +100,16 @@ export async function* verifyLabs(
  */
 async function verifyLab(lab: Lab, options: VerifyOptions): Promise<Verification> {
   const { seeds, runs, sample, catalogue, onStep, jobs = 1, onlyWatches } = options;
-  const { listMutants, staleMutants } = await import('@netsplit/harness');
+  const { listMutants, surveyMutants } = await import('@netsplit/harness');
   const tests = await loadTests(lab);
+  expectAwaits(lab);
   const mutants = await listMutants(lab.dir);
-  const stale = await staleMutants(lab.dir);
+  const { stale, unloadable } = await surveyMutants(lab.dir);
   // The record is of the first seed only.
   const toRun =
-    sample === undefined || seeds > 1 ? mutants : await mutantsToRun(lab, mutants, stale, sample);
+    sample === undefined || seeds > 1
+      ? mutants
+      : await mutantsToRun(lab, mutants, [...stale, ...unloadable], sample);
   const hasAnother = existsSync(join(lab.dir, 'another-solution'));
   const ofAnother = hasAnother ? sampleOfTests(tests, sample) : [];
   const steps: readonly VerifyStep[] = [
@@ -141,7 +145,10 @@ async function verifyLab(lab: Lab, options: VerifyOptions): Promise<Verification
     },
     failures: { stale },
     survivors: { stale: await changedSinceSurvivors(lab) },
-    readings: { missing: missingWorks(lab.manifest, catalogue) },
+    readings: {
+      missing: missingWorks(lab.manifest, catalogue),
+      ...(findCourseHome(lab.dir)?.whole !== true && { isOutside: true }),
+    },
     disagreements: await disagreements(lab, tests),
   };
 }
@@ -183,11 +190,12 @@ function starterOf(
   findings: readonly StepFinding[],
   tests: readonly LabTest[],
 ): Verification['starter'] {
-  const { passes, problem } = findings.find(({ of }) => of === 'starter') as StarterFinding;
+  const { passes, errors, problem } = findings.find(({ of }) => of === 'starter') as StarterFinding;
   return {
     passed: passes.length,
-    failed: tests.length - passes.length,
+    failed: tests.length - passes.length - (errors?.length ?? 0),
     passes,
+    ...(errors && { errors }),
     ...(problem === undefined ? {} : { problem }),
   };
 }
@@ -205,9 +213,10 @@ export function isSound(verification: Verification): boolean {
     reference.failed === 0 &&
     (verification.anotherSolution?.failed ?? 0) === 0 &&
     starter.passed === 0 &&
+    starter.errors === undefined &&
     starter.problem === undefined &&
     mutants.missed.length === 0 &&
-    readings.missing.length === 0 &&
+    (readings.missing.length === 0 || readings.isOutside === true) &&
     verification.disagreements.length === 0
   );
 }
