@@ -215,3 +215,16 @@ test('a report does not warn of a group that only has a new name', async () => {
   write('roster.csv', roster('green'));
   expect(await report()).not.toContain('other groups');
 });
+
+test('a late file that waited for its student keeps a note of its time', async () => {
+  const { write, read, report } = resultsWith('waited', {
+    'rubric.json': LATE_DAYS,
+    'roster.csv': 'student,name\nalice,Alice\nhal,Hal\n',
+    'times.csv': 'student,time\nbob,2026-10-09T12:00:00Z\n',
+  });
+  await report();
+  write('whose.csv', 'name,file,student\nbob,class/bob,hal\n');
+  write('times.csv', 'student,time\nalice,2026-10-01T00:00:00Z\n');
+  await report();
+  expect(read('reports/follow-up.csv')).toMatch(/hal.*its time is unknown, but this or an earlier/);
+});

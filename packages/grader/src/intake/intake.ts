@@ -12,10 +12,10 @@ import {
   type SubmissionManifest,
   type SubmittedHandout,
 } from './manifest.ts';
-import { passedOverIn } from './passed-over.ts';
+import { copiesOfMain, passedOverIn } from './passed-over.ts';
 import { type Piece, pieceOnDisk } from './piece.ts';
 import { IntakeRefused, shownName } from './refusal.ts';
-import { withPlainIndex } from './renamed-index.ts';
+import { withPlainIndex, withPlainMain } from './renamed-index.ts';
 import { readTar } from './tar.ts';
 import { expectWritable } from './writable.ts';
 import { readZip } from './zip.ts';
@@ -133,7 +133,7 @@ async function solutionIn(found: Found, state: IntakeState, depth: number): Prom
   let own: Submission | undefined;
   let refused: unknown;
   try {
-    own = submissionOf(withPlainIndex(found), state);
+    own = submissionOf(withPlainMain(withPlainIndex(found)), state);
   } catch (error) {
     // Look into archives only if no solution was found, not if there are several.
     const isMissing =
@@ -243,7 +243,10 @@ function submissionOf(found: Found, { lab, limits }: IntakeState): Submission {
     ...(handout === undefined ? {} : { handout }),
   };
   const isProgram = languageOfSubmission(submission) !== undefined;
-  return isProgram ? submission : passingOver(submission, passedOverIn(found, solution, lab));
+  return passingOver(
+    submission,
+    isProgram ? copiesOfMain(own) : passedOverIn(found, solution, lab),
+  );
 }
 
 function passingOver(submission: Submission, paths: readonly string[]): Submission {

@@ -38,7 +38,7 @@ export function isSystemFile(name: string): boolean {
 /** The number that browsers and platforms add to files of one name: `raft (1).tar.gz` is later than `raft.tar.gz`. */
 export function numberedName(name: string): { readonly name: string; readonly number: number } {
   const [, plain, number, end = ''] =
-    /^(.+?)(?: ?\((\d{1,3})\))((?:\.(?:zip|tar|tgz|tar\.gz|ts))?)$/i.exec(name) ?? [];
+    /^(.+?)(?: ?\((\d{1,3})\))((?:\.(?:zip|tar|tgz|tar\.gz|ts|py|go|rs))?)$/i.exec(name) ?? [];
   return plain === undefined ? { name, number: 0 } : { name: plain + end, number: Number(number) };
 }
 

@@ -1,4 +1,5 @@
 import { posix } from 'node:path';
+import { languageOf } from '@netsplit/languages/language';
 import type { Found, FoundFile } from './entry.ts';
 import { importedNames, nameKey } from './imported-names.ts';
 import { mayBeWork, numberedName } from './kinds.ts';
@@ -10,6 +11,16 @@ const EXPORTED = /^export (?:default )?(?:class|function) ([\w$]{1,100})/gm;
 
 const MOST_SCANNED = 200;
 const SCANNED_BYTES = 64 * 1024;
+
+/** The numbered copies of a program's main file, such as `node (1).py`, that have other code. */
+export function copiesOfMain(own: readonly FoundFile[]): string[] {
+  return own.flatMap(({ path, content }) => {
+    const { name, number } = numberedName(posix.basename(path));
+    if (number === 0 || languageOf([name]) === undefined) return [];
+    const main = own.find((file) => file.path === posix.join(posix.dirname(path), name));
+    return main === undefined || main.content.equals(content) ? [] : [path];
+  });
+}
 
 /**
  * The files beside a solution in TypeScript that may hold the student's work instead: a later copy of its `index.ts`,

@@ -33,6 +33,9 @@ export function followUps(book: Book): readonly FollowUp[] {
   const reassigned = reassignedFiles(book.students, book.unclaimed ?? []);
   const without = new Map(moodleRows(book).leftOut.map(({ student, why }) => [student, why]));
   const withoutFeedback = new Set(lackingFeedback(book));
+  const countedOf = new Map(
+    book.students.map(({ student, attempt }) => [student.id, attempt?.handIn.submission]),
+  );
   return book.students.flatMap((grade) => {
     const { student } = grade;
     const noRow = without.get(student);
@@ -45,7 +48,7 @@ export function followUps(book: Book): readonly FollowUp[] {
       ...doubtfulHandIns(grade, book.rubric, hasScoreSet(student, book)),
       waitingFileOf(grade),
       reassigned.get(student),
-      disagreement(grade),
+      disagreement(grade, countedOf),
       ...strandedDecisions(student, book),
       loweredByHand(grade, book),
       raisedAboveWorth(grade),
@@ -57,6 +60,9 @@ export function followUps(book: Book): readonly FollowUp[] {
     return reasons.length === 0 ? [] : [{ student, why: reasons.join('; ') }];
   });
 }
+
+/** No starter fails in these ways. */
+const ERRORS: readonly string[] = ['threw', 'protocol', 'exit', 'memory', 'flood'];
 
 function reasonOf(grade: StudentGrade, { rubric }: Pick<Gradebook, 'rubric'>): string | undefined {
   const noScore = whyNoScore(grade, rubric);
@@ -76,7 +82,7 @@ function reasonOf(grade: StudentGrade, { rubric }: Pick<Gradebook, 'rubric'>): s
     return undefined;
   const [first] = verdicts;
   const isOneError = verdicts.every(
-    (verdict) => verdict?.why === 'threw' && verdict.message === first?.message,
+    (verdict) => ERRORS.includes(verdict?.why ?? '') && verdict?.message === first?.message,
   );
   const cause = isOneError
     ? `all say "${first?.message}"`
@@ -111,7 +117,10 @@ function passedOver({ attempt, tests }: StudentGrade): string | undefined {
 }
 
 /** The roster's groups may be tutorials, whose members each handed in their own work. */
-function disagreement({ student, partners, attempts, attempt }: StudentGrade): string | undefined {
+function disagreement(
+  { student, partners, attempts, attempt }: StudentGrade,
+  countedOf: ReadonlyMap<string, string | undefined>,
+): string | undefined {
   if (partners.length === 0 || attempt === undefined) return undefined;
   const handIns = attempts.map(({ handIn }) => handIn);
   const { parties } = attribute(
@@ -129,7 +138,9 @@ function disagreement({ student, partners, attempts, attempt }: StudentGrade): s
   // A file may have the name of the group, or of no member.
   const from = size > partners.length + 1 ? `under ${size} names` : `from ${size} members`;
   const sender = senderOf(attempt.handIn)?.name ?? attempt.handIn.student;
-  return `the group "${student.group}" has different code ${from}, and that of ${sender} counts for all`;
+  // Partners with different late days may have different best hand-ins.
+  const isCommon = partners.every(({ id }) => countedOf.get(id) === attempt.handIn.submission);
+  return `the group "${student.group}" has different code ${from}, and that of ${sender} counts for ${isCommon ? 'all' : 'this student, but not for all'}`;
 }
 
 function strandedDecisions(student: Student, { stranded = [] }: Book): readonly string[] {

@@ -21,7 +21,7 @@ export function timeDoubts(grade: StudentGrade, rubric: Rubric): readonly string
     earlyExtension(grade, last, rubric),
     unusedLateMark(last) ?? changedTime(last, earlier, rubric),
     changedLateMark(last),
-    sharedTime(last, earlier),
+    sharedTime(last, earlier) ?? timeOfLater(last, attempts.slice(earlier.length + 1)),
     sameCodeEarlier(last, earlier),
     guessedOrder(grade, last),
     laterUpload(last, earlier, rubric),
@@ -114,6 +114,17 @@ function sharedTime(
   );
   return isShared && lateness.due !== undefined
     ? `a table gave the time ${handedInAt} to this hand-in and to an earlier one with other code. The table may be older than the last download`
+    : undefined;
+}
+
+/** The best hand-in need not be the latest. */
+function timeOfLater({ handIn, lateness }: Attempt, later: readonly Attempt[]): string | undefined {
+  const { handedInAt = '', submission, listedTimes = [] } = handIn;
+  const isShared = later.some(
+    ({ handIn: other }) => other.handedInAt === handedInAt && other.submission !== submission,
+  );
+  return isShared && listedTimes.includes(handedInAt) && lateness.days > 0
+    ? `counts as late, but a table gave the time ${handedInAt} to this hand-in and to a later one with other code. Write its own time into times.csv, with the column "attempt"`
     : undefined;
 }
 

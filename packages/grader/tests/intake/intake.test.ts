@@ -377,3 +377,17 @@ test.each<Record<string, string>>([
 ])('a numbered index.ts that is only a part keeps its name: %j', async (files) => {
   expect((await refusal(desk.write(files))).code).toBe('missing-file');
 });
+
+test.each([
+  ['node(1).py', 'node.py'],
+  ['work/node (2).go', 'node.go'],
+])('a lone %s is the main file of a program', async (name, main) => {
+  const { files, ignored } = await takeIn(desk.write({ [name]: '# worked' }), 'raft');
+  expect(files).toEqual([{ path: main, text: '# worked' }]);
+  expect(ignored).toEqual([]);
+});
+
+test('a later copy of the main file of a program is named', async () => {
+  const files = { 'node.py': '# started', 'node(1).py': '# worked', 'node(2).py': '# started' };
+  expect((await takeIn(desk.write(files), 'raft')).passedOver).toEqual(['node(1).py']);
+});

@@ -352,3 +352,48 @@ it('names a student whose code passes no test, as the untouched starter does', (
   const all = book({ roster: [ada], handIns: [handIn('ada')], verdicts: none });
   expect(followUps(all)).toMatchObject([{ why: expect.stringContaining('the starter') }]);
 });
+
+it('does not call a program that fails all tests in one way the starter', () => {
+  const message = 'The process with the code sent invalid data and was stopped.';
+  const failed = verdicts('hash-of-ada', [...VISIBLE, 'C1'], { why: 'protocol', message });
+  const all = book({ roster: [ada], handIns: [handIn('ada')], verdicts: failed });
+  expect(followUps(all)).toMatchObject([
+    { why: `no test passes: all say "${message}" (0 points)` },
+  ]);
+});
+
+const LATE_BEST = {
+  counts: 'best',
+  dueAt: '2026-10-05T00:00:00Z',
+  late: { kind: 'days', allowance: 2, percentADayBeyond: 50 },
+} as const;
+const TWO_DAYS_LATE = '2026-10-06T12:00:00.000Z';
+
+it('follows up a best hand-in that has the time of a later one', () => {
+  const listed = { listedTimes: [TWO_DAYS_LATE] };
+  const all = book({
+    roster: [ada],
+    rubric: LATE_BEST,
+    handIns: [
+      handIn('ada', { submission: 'good', handedInAt: undefined, ...listed }),
+      handIn('ada', { submission: 'weak', attempt: 2, handedInAt: TWO_DAYS_LATE }),
+    ],
+    verdicts: [...verdicts('good'), ...verdicts('weak', ['B2'])],
+  });
+  expect(followUps(all)[0]?.why).toContain('to this hand-in and to a later one with other code');
+});
+
+it('does not say that one hand-in counts for all partners if their late days differ', () => {
+  const all = book({
+    roster: [ada, { ...bob, lateDaysUsed: 2 }].map((student) => ({ ...student, group: 'Monday' })),
+    rubric: LATE_BEST,
+    handIns: [
+      handIn('ada', { submission: 'weak', handedInAt: '2026-10-04T00:00:00.000Z' }),
+      handIn('bob', { submission: 'good', handedInAt: TWO_DAYS_LATE }),
+    ],
+    verdicts: [...verdicts('good'), ...verdicts('weak', ['B2'])],
+  });
+  expect(followUps(all).map(({ why }) => /that of .*/.exec(why)?.[0])).toEqual(
+    [bob, ada].map(({ name }) => `that of ${name} counts for this student, but not for all`),
+  );
+});

@@ -191,7 +191,9 @@ export async function writeRoundReports(
   if (rules.facts.length > 0) {
     await store.rememberTimes(
       round,
-      named.students.flatMap(({ attempts }) => attempts.map(({ handIn }) => handIn)),
+      [...named.students.flatMap(({ attempts }) => attempts), ...named.unclaimed].map(
+        ({ handIn }) => handIn,
+      ),
     );
   }
   const received = await writeHandInTables(store, round, named, whose, options, context);
