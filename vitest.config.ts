@@ -68,7 +68,7 @@ const UNAFFECTED = [
 
 const GRADER = ['packages/grader/', 'packages/cli/src/commands/grade', 'packages/cli/bin/'];
 
-/** The slow tests of changing rosters, unless the grader, one of its commands' tests or a dependency has changed. */
+/** The slow tests of changing rosters and rounds, unless the grader, one of its commands' tests or a dependency has changed. */
 const UNAFFECTED_ROSTERS = hasChanged(
   ...GRADER,
   'packages/cli/tests/grade',
@@ -76,12 +76,12 @@ const UNAFFECTED_ROSTERS = hasChanged(
   'package-lock.json',
 )
   ? []
-  : ['packages/cli/tests/grade-{changed-ids,leavers,renumbered-rows}.test.ts'];
+  : ['packages/cli/tests/grade-{changed-ids,from,leavers,renumbered-rows}.test.ts'];
 
 /** The tests of workspaces that `npm test` leaves out: those of instructors' and authors' tools and of other languages, and the slowest of the rest. */
 const THOROUGH = [
   'packages/{grader,handout,languages,maelstrom,runtime}/tests/**/*',
-  'packages/cli/tests/{autograder,bin,grade*,lab-bundle,new-mutant,outside-lab,record,survivors}',
+  'packages/cli/tests/{autograder,bin,grade*,lab-bundle,new-mutant,outside-lab,record,survivors,verify-slips}',
   'packages/cli/tests/{*-failure*,command-line,diagnosis,threads/share-out,watch}',
   ...Object.entries({ ...SLOW_IN_BASE, ...SLOW_IN_HARNESS }).map(
     ([folder, names]) => `${folder}/tests/{${names.join()}}`,
