@@ -177,7 +177,7 @@ const membersAreSaved = labTest<ReplicatedLog>({
   title: 'the members are still the same when all replicas restart',
   reading,
   guide:
-    'After a restart a replica applies what is in its log. The change may no longer be in it: save the members together with the store.',
+    'All replicas restart, and each has to wait for a leader again. The change may no longer be in its log: save the members and the slot of their change together with the store, and read all three in onStart.',
   run: async (subject) => {
     const cluster = movable(subject);
     await getDone(cluster, 'c1', put('x', 'a'));
@@ -319,7 +319,7 @@ const whateverFails = clusterProperty<ReplicatedLog>({
   title: 'clients see one store, whatever fails, and whoever the members are',
   reading,
   guide:
-    'First make D1 to D5 pass. For the slot that the failure names: which replicas were members there, and who had accepted something for it?',
+    'First make D1 to D5 pass. If the failure names a slot: which replicas were members there, and who had accepted something for it? If a client gets no answer: a replica that is behind counts other members than you do. So answer each request for a promise or a vote, also if you take yourself or its sender for no member. After a change, ask the new members again until a majority has promised.',
   violates: 'all replicas apply the same sequence of commands',
   scene: scene<ReplicatedLog>({
     nodes: { 'replica-with-members': 4, client: [2, 3] },

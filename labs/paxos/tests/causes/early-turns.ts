@@ -32,7 +32,7 @@ export function appliedTooEarly(
       sentence: `${applied.node} applied ${name} at #${applied.event}. That needs the votes of ${needed} replicas, and it can have had only ${voters.size === 1 ? 'that' : 'those'} of ${[...voters].join(' and ')}`,
       at: applied,
       advice:
-        'A command is chosen when a majority of all replicas has accepted it, also in your own slot. Count the replicas that have answered for this slot and ballot. Only a skip needs no majority.',
+        'A command is chosen when a majority of all replicas has accepted it, also in your own slot. Count the replicas that have answered for this slot and ballot. Only a skip needs no majority. If a message has told you that the slot is chosen, your own vote may be of a ballot that has lost: let that message name the value.',
     };
   }
   return undefined;
