@@ -11,6 +11,7 @@ import {
   lastHeardBy,
   type LogCluster,
   put,
+  restart,
   told,
 } from '../log-cluster.ts';
 import { logLaws } from '../log-laws.ts';
@@ -19,6 +20,7 @@ import { ALONE_MS, connectOnly, finish, lawsWith } from '../steering.ts';
 import { askOnce } from './ask-once.ts';
 import { promiseOfAFormerMember } from './former-member.ts';
 import { nodesWith, OLD, SPARE } from './nodes.ts';
+import { voteOfAReturningMember } from './returning-member.ts';
 
 const reading = { work: 'lamport-2001', section: '§3' };
 const spec = { nodes: nodesWith({ clients: 3 }), invariants: logLaws, network: { delayMs: 5 } };
@@ -34,6 +36,27 @@ async function begin(subject: Subject<ReplicatedLog>, invariants = logLaws): Pro
 
 const ONLY_ACCEPTED =
   'In this scene only the leader and r4 accept a change that makes r4 the only member. That change is not chosen. Unlike in Raft, the members change when you apply the command, and not when you accept it.';
+
+const ONLY_SAVED =
+  'In this scene only the leader accepts a change that makes it the only member, and then it restarts. A vote on the disk may not be chosen. In onStart, take the members from the saved store and from the chosen slots that you apply.';
+
+async function restartWithAVote(subject: Subject<ReplicatedLog>): Promise<void> {
+  const cluster = await begin(subject, lawsWith(ONLY_SAVED));
+  const leader = lastHeardBy(cluster, 'c1');
+  await cluster.runFor(2 * HEARTBEAT_MS);
+  connectOnly(cluster, leader, 'c1');
+  const asked = cluster.request('c1', { kind: 'members', replicas: [leader] });
+  await cluster.runFor(HEARTBEAT_MS);
+  await restart(cluster, leader);
+  await cluster.runFor(2 * ALONE_MS);
+  cluster.expect(
+    !asked.answered,
+    `of the members r1, r2 and r3, c1 reaches only ${leader}, and answered ${told(asked.request)}`,
+    asked,
+    ONLY_SAVED,
+  );
+  await finish(cluster);
+}
 
 const acceptedChange = labTest<ReplicatedLog>({
   id: 'D33',
@@ -60,11 +83,12 @@ const acceptedChange = labTest<ReplicatedLog>({
     );
     await getDone(cluster, 'c3', append('x', 'c'));
     await finish(cluster);
+    await restartWithAVote(subject);
   },
 });
 
 const ALWAYS_SAVE =
-  'In this scene r4 has missed the change that makes it a member. The leaders count its answers, and it restarts. Save each promise and each vote before you send it, also if you take yourself for no member.';
+  'In this scene r4 has missed the change that makes it a member. The leaders count its answers, and it restarts. Save each promise and each vote before you send it, also if you take yourself for no member. Name those votes in your promises like a member.';
 
 const KEEP_THE_PROMISE =
   'In this scene r4 promises a ballot of r5, and then learns of the change that has made it a member. r5 has counted that promise. A change of the members ends no promise.';
@@ -128,6 +152,7 @@ const unawareSaves = labTest<ReplicatedLog>({
     chooseWithR4(informed, 'c3', 'r5');
 
     promiseOfAFormerMember(subject);
+    voteOfAReturningMember(subject);
   },
 });
 

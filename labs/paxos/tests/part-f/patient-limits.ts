@@ -20,7 +20,7 @@ const completeness = { work, section: 'Failure detector properties: completeness
 const RED: Propose = { kind: 'propose', value: 'red' };
 
 /** One acceptor and some patient proposers. */
-function withProposers(
+export function withProposers(
   subject: Subject<DelayedSynod>,
   count: number,
   delayMs = 5,
