@@ -34,7 +34,7 @@ export const askedTooEarly: Explainer<ShardedStore> = (cluster, { kind }) => {
 const OFTEN = 4;
 
 /** Finds a client that keeps sending to the same master or server, although its messages do not get there. */
-export const asksOneOnly: Explainer<ShardedStore> = (cluster, { kind }) => {
+export const asksOneOnly: Explainer<ShardedStore> = (cluster, { kind, sentence }) => {
   const asked = commandsOf(cluster).find(({ answered }) => !answered);
   if (kind !== 'stalled' || asked === undefined) return undefined;
   // A client also waits while its shard is on its way, whomever it asks.
@@ -52,10 +52,14 @@ export const asksOneOnly: Explainer<ShardedStore> = (cluster, { kind }) => {
     const last = sent.findLast(({ to }) => to === other);
     const [one, all] =
       name === MASTERS ? ['master', 'the masters'] : ['server', `the servers of ${name}`];
+    const keeps = `${asked.node} sends to ${at.to}, which it does not reach, and`;
+    // The failure may end with a shorter form of this sentence.
+    const before = sentence.replace(`. ${keeps} not to ${other}`, '');
     return {
-      sentence: `${asked.node} sends to ${at.to}, which it does not reach, and ${last === undefined ? `never to ${other}` : `not to ${other} since #${last.event}`}`,
+      sentence: `${before}. ${keeps} ${last === undefined ? `never to ${other}` : `not to ${other} since #${last.event}`}`,
+      isWhole: true,
       at,
-      advice: `Any one ${one} may be away. Ask ${all} in turn, or all of them. After the last one, begin with the first one again.`,
+      advice: `Any one ${one} may be away. Ask ${all} in turn, or all of them. After the last one, begin with the first one again. If one counter chooses both the master and the server, advance it once for each retry, not for each message.`,
     };
   }
   return undefined;

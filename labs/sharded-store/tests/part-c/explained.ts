@@ -11,6 +11,7 @@ import { firstMove } from '../causes/first-move.ts';
 import { hastyConfiguration } from '../causes/hasty-configuration.ts';
 import { ignoredRequest } from '../causes/idle-steps.ts';
 import { lastingRefusal } from '../causes/lasting-refusal.ts';
+import { lateResult } from '../causes/late-result.ts';
 import { lostAppend } from '../causes/lost-append.ts';
 import { missedConfiguration, overtakenConfiguration, stuckStep } from '../causes/move-steps.ts';
 import { onlyIn } from '../causes/only-in.ts';
@@ -22,6 +23,7 @@ import { asksOneOnly } from '../causes/unserved-client.ts';
 import { untakenConfiguration } from '../causes/untaken-configuration.ts';
 import { vanishedValue } from '../causes/vanished-value.ts';
 import { withheldShard } from '../causes/withheld-shard.ts';
+import { silentWorker, stuckWorker } from '../causes/working-server.ts';
 import { doubledAppend, writeSteps } from '../causes/write-steps.ts';
 import { servedAfterStop, stoppedUnserved } from '../causes/wrong-owner.ts';
 import { servedTwice, servedWithoutLog } from '../causes/wrong-takeover.ts';
@@ -35,6 +37,7 @@ import { longScenes } from '../several-parts/long-scenes.ts';
 import { answersTravelOn, emptyAnswerMoves } from '../several-parts/repeated-writes.ts';
 import { crossingMoves } from './crossing-moves.ts';
 import { fullRestart } from './full-restart.ts';
+import { hasLongTexts } from './long-texts.ts';
 import { lostEntries } from './lost-entries.ts';
 import { oldCopy } from './old-copy.ts';
 
@@ -79,6 +82,9 @@ export const movesUnderLoad = explained(
   untoldConfiguration,
   unspokenMove,
   onlyIn(['C11'], untakenConfiguration),
+  onlyIn(['C11'], stuckWorker),
+  onlyIn(['C11'], silentWorker),
+  onlyIn(['C11'], lateResult),
   onlyIn(['C14'], writeSteps),
 );
 
@@ -91,7 +97,8 @@ export const waitingGroups = explained([crossingMoves], ignoredRequest, endedSen
 export const unusualShards = explained(
   [unusualKeysMove, emptyAnswerMoves, largeShard],
   endedSending,
-  writeSteps,
+  (cluster, violation, test) =>
+    hasLongTexts(cluster) ? undefined : writeSteps(cluster, violation, test),
 );
 
 export const lateGroup = explained([farBehind], untoldConfiguration, withheldShard, endedSending);

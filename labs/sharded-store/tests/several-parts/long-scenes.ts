@@ -67,7 +67,7 @@ function expectWaitsBelow(cluster: Store, mostMs: number): void {
       waitedMs <= mostMs,
       `${asked.node} waited ${Math.round(waitedMs)} ms for ${told(asked.request)}, though it could reach a server of each group. The limit is ${mostMs} ms`,
       asked,
-      'When a server is silent, ask the other one of its group. This holds for clients, and for servers that ask for a configuration or a shard.',
+      'When a server is silent, ask the other one of its group soon, say after 100 ms. This holds for clients, and for servers that ask for a configuration or a shard.',
     );
   }
 }
