@@ -40,3 +40,34 @@ test.each<[string, keyof typeof MISTAKES, RegExp]>([
   const { sentence } = await findingWith('sharded-store', MISTAKES[mistake], id);
   expect(sentence).toMatch(said);
 });
+
+test.each<[id: string, mistake: string, edit: Edit, advice: RegExp]>([
+  [
+    'A4',
+    'a join of a known group that evens the shards out',
+    ['shard-master.ts', ' || members.length === groups.length', ''],
+    /before you call assign/,
+  ],
+  [
+    'D19',
+    'a limit on the copies',
+    inServer("this.output('stops'", 'if (this.leaving.length > 16) this.leaving.shift(); $&'),
+    /more copies than shards/,
+  ],
+  [
+    'C29',
+    'a value that is cut off',
+    inServer('[...store]', '$&.map(([key, value]) => [key, value.slice(0, 4096)])'),
+    /^A value may have any length/,
+  ],
+  [
+    'C29',
+    'a key that is cut off',
+    inServer('[...store]', '$&.map(([key, value]) => [key.slice(0, 255), value])'),
+    /^A key may have any length/,
+  ],
+])('%s has a short report with advice on %s', async (id, _mistake, edit, advice) => {
+  const found = await findingWith('sharded-store', [edit], id);
+  expect(found.advice).toMatch(advice);
+  expect(found.sentence.length).toBeLessThan(600);
+});

@@ -250,6 +250,10 @@ const movesAndMistakes = labTest<ShardedStore>({
       cluster.expect(
         number === 2 && toldConfiguration(same) === toldConfiguration(after),
         `${why}, so nothing changes, and the answer to ${request.kind} is configuration ${number}: ${toldConfiguration(same)}`,
+        cluster.operations.at(-1),
+        request.kind === 'move'
+          ? 'A move changes nothing if its group has not joined, or has the shard already. Answer it with the present configuration.'
+          : 'A join or leave changes nothing if the groups stay the same, or if none would be left. Answer it with the present configuration. Decide that before you call assign, which would even out the shards after a move.',
       );
     }
     const left = await ask(cluster, leave('g1'));

@@ -32,6 +32,7 @@ const reading = { work: 'corbett-2012', section: '2.2 Directories and Placement'
 
 const SIZE = 50_000;
 const LATER_MOVES = 11;
+const LATER_ARRIVALS = 17;
 
 /** Makes the groups, of which g1 has `SHARD` with a value of `SIZE` characters. */
 export async function storeWithLongValue(
@@ -99,6 +100,27 @@ async function expectDeletedAfterLaterMoves(subject: Subject<ShardedStore>): Pro
   });
 }
 
+/** g2 gets other shards before g1 can ask it about the first one. */
+async function expectDeletedAfterLaterArrivals(subject: Subject<ShardedStore>): Promise<void> {
+  const cluster = await storeWithLongValue(subject, ['g1', 'g2', 'g3']);
+  const other = (await moveTo(cluster, 'g2')).shards.indexOf('g3');
+  cutGroups(cluster, 'g1', 'g2');
+  cutGroups(cluster, 'g2', 'g1');
+  // These moves need not end: g2 may put off the next configuration until g1 has heard its confirmation.
+  for (let count = 0; count < 2 * LATER_ARRIVALS; count++) {
+    await ask(cluster, move(other, count % 2 === 0 ? 'g2' : 'g3'));
+    await cluster.runFor(100);
+  }
+  await cluster.runFor(800);
+  cluster.heal();
+  await expectDeleted(cluster, ['s1', 's2'], {
+    story: `shard ${SHARD} moved from g1 to g2. While the groups were cut apart, shard ${other} was moved from g3 to g2 and back ${LATER_ARRIVALS} times. Then the network healed`,
+    withinMs: 2 * MOVED_WITHIN_MS,
+    advice:
+      'A group confirms every past move, however many shards it has got since. It needs no list of its moves for that: it has had all shards of the configurations before its own.',
+  });
+}
+
 const shardComesBack = labTest<ShardedStore>({
   id: 'D11',
   title:
@@ -131,6 +153,7 @@ const shardComesBack = labTest<ShardedStore>({
       });
     }
     await expectDeletedAfterLaterMoves(subject);
+    await expectDeletedAfterLaterArrivals(subject);
   },
 });
 

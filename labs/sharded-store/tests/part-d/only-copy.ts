@@ -38,6 +38,7 @@ import {
 } from '../store.ts';
 import { toldRequest } from '../told.ts';
 import { contains } from './kept-values.ts';
+import { expectManyCopiesKept, HELD_UP } from './many-copies.ts';
 
 const reading = { work: 'corbett-2012', section: '2.2 Directories and Placement' };
 
@@ -113,6 +114,7 @@ const keptAfterLeave = labTest<ShardedStore>({
     }
     await expectKeptForAThirdGroup(subject);
     await expectKeptByAFormerMember(subject);
+    await expectManyCopiesKept(subject);
   },
 });
 
@@ -165,6 +167,15 @@ const deletedUnconfirmed: Explainer<ShardedStore> = (cluster, violation) =>
       }
     : undefined;
 
+/** The earlier scenes of the test have passed, so g1 keeps a single copy long enough. */
+const tooManyCopies: Explainer<ShardedStore> = (cluster, violation) =>
+  violation.sentence.includes(HELD_UP) && blamedMove(cluster, violation)?.from === 'g1'
+    ? {
+        advice:
+          'Look whether g1 still has the copy for that move. A shard may leave a group again before its earlier move is confirmed, so there may be more copies than shards. Limit neither their number nor their age: only its own confirmation deletes a copy. If the copy is there, find the condition that keeps g1 from sending it.',
+      }
+    : undefined;
+
 /** The advice on a stuck move says that the copy has to be kept. The guide adds what is special in the scene. */
 function withGuide(explain: Explainer<ShardedStore>): Explainer<ShardedStore> {
   return (cluster, violation, test) => {
@@ -175,6 +186,7 @@ function withGuide(explain: Explainer<ShardedStore>): Explainer<ShardedStore> {
 
 export const onlyCopy: readonly LabTest[] = explained<ShardedStore>(
   [keptAfterLeave, confirmsTheOldMove],
+  tooManyCopies,
   stoppedUnserved,
   missedConfiguration,
   overtakenConfiguration,

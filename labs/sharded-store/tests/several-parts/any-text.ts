@@ -3,6 +3,7 @@
 import { labTest } from '@netsplit/harness';
 import type { ShardedStore } from '../../contract.ts';
 import { KEY, storeWithShard } from '../one-shard.ts';
+import { expectLongTextsMove } from '../part-c/long-texts.ts';
 import { invariants } from '../rules.ts';
 import { ask, done, expectValue, join, leave, put, settled, store } from '../store.ts';
 
@@ -57,5 +58,6 @@ export const unusualKeysMove = labTest<ShardedStore>({
         value,
         `c1 wrote the key '${key}', and its shard moved to g2`,
       );
+    await expectLongTextsMove(subject);
   },
 });

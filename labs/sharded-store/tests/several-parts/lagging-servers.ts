@@ -4,6 +4,7 @@ import { answeredUnderLoad, labTest } from '@netsplit/harness';
 import type { ShardedStore } from '../../contract.ts';
 import { LOG, shardOf } from '../../given.ts';
 import { invariants } from '../rules.ts';
+import { expectServedWithoutRefusal } from '../part-c/silent-owner.ts';
 import { expectCheckAtEntry } from '../part-c/stale-arrival.ts';
 import {
   ANSWER_WITHIN_MS,
@@ -69,6 +70,7 @@ export const outdatedRefusal = labTest<ShardedStore>({
       );
     }
     await expectCheckAtEntry(subject);
+    await expectServedWithoutRefusal(subject);
   },
 });
 
