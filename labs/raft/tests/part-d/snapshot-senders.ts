@@ -5,8 +5,8 @@ import type { NodeId } from '@netsplit/simulator';
 import type { Raft } from '../../contract.ts';
 import { ELECTION_TIMEOUT_MAX_MS } from '../../given.ts';
 import { contractInvariants } from '../append-rules.ts';
-import { agreeOn, ask } from '../cluster-scenes.ts';
-import { append } from '../commands.ts';
+import { agreeOn, ask, propose } from '../cluster-scenes.ts';
+import { append, put } from '../commands.ts';
 import { holdLink, lose, nextSent } from '../next-message.ts';
 import { cutOff, except, raftCluster, type RaftCluster } from '../raft-cluster.ts';
 import { crown } from '../reigns.ts';
@@ -123,6 +123,7 @@ const toAnOldLeader = labTest<Raft>({
     // With its clock stopped, the old leader does not notice that it has lost its majority.
     stopClock(cluster, old);
     cutOff(cluster, old);
+    const waiting = propose(cluster, old, put('y', 'lost'));
     await commitAndDiscard(cluster, 'b', except(cluster, old));
     cluster.heal();
     // Only a snapshot reaches the old leader. A new leader that waits for a refusal first sends none, which is right, too.
@@ -133,6 +134,12 @@ const toAnOldLeader = labTest<Raft>({
     await cluster.runFor(ELECTION_TIMEOUT_MAX_MS);
     cluster.heal();
     await agreeOn(cluster, append('x', 'c'));
+    cluster.expect(
+      waiting.answered,
+      `${old} no longer leads, and has not answered the command that waited while it led`,
+      waiting,
+      "Step down in one way for every message of a later term, InstallSnapshot too: answer each waiting command with { kind: 'deposed' }.",
+    );
   },
 });
 
