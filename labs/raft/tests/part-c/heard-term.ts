@@ -5,6 +5,7 @@ import type { NodeId } from '@netsplit/simulator';
 import type { Raft } from '../../contract.ts';
 import { ELECTION_TIMEOUT_MAX_MS } from '../../given.ts';
 import { contractInvariants } from '../append-rules.ts';
+import { forgottenTerm } from '../causes/forgotten-terms.ts';
 import { agreeOn, leaderOf } from '../cluster-scenes.ts';
 import { put } from '../commands.ts';
 import { waitForMessage } from '../held-requests.ts';
@@ -78,10 +79,6 @@ async function expectTermKept(cluster: RaftCluster, server: NodeId): Promise<voi
   const [source] = cluster.delivered(
     ({ node, message }) => node === server && 'term' in message && message.term === term,
   );
-  const origin =
-    source === undefined
-      ? ''
-      : `. It first saw term ${term} in ${source.message.kind} (#${source.event})`;
   cutOff(cluster, server);
   restart(cluster, server);
   const request = await nextSent(
@@ -90,9 +87,14 @@ async function expectTermKept(cluster: RaftCluster, server: NodeId): Promise<voi
     'RequestVote',
     `${server}, which hears nobody, asks for votes`,
   );
+  const cause = source && forgottenTerm(cluster, source);
+  const origin = source
+    ? `. It first saw term ${term} in ${source.message.kind} (#${source.event})${cause?.words}`
+    : '';
   cluster.expect(
     request.message.term > term,
     `${server} replied in term ${term} (#${reply.event}), restarted, and asks for votes for term ${request.message.term}${origin}`,
     request,
+    cause?.advice,
   );
 }
