@@ -318,7 +318,7 @@ const MISTAKES: readonly (readonly [
       ],
     ],
     /Before #\d+, s\d crashed/,
-    /in onStart/,
+    /^Look at onStart first.* deletes them again/,
   ],
   [
     'a snapshot that empties the log, under a leader with unsynced deletions',
