@@ -106,9 +106,6 @@ test('a new round says what it keeps and what it lacks', async () => {
   const empty = (await run('d1', '--round', 'three')).text;
   expect(empty).toContain('Round two had --exam and --hidden, and this round does not.');
   expect(empty).toContain('begin another round with --from two');
-  expect((await run('--round', 'four', '--from', 'one')).text).toContain(
-    'are those of round three',
-  );
 
   const refusal = async (...words: string[]) => (await run(...words)).text;
   expect(await refusal('--round', 'three', '--from', 'one')).toContain('has begun without --from');
@@ -132,4 +129,54 @@ test('a hand-in of another variant is graded if its download is named again with
   mark('spring');
   await run('d1', '--round', 'two', '--from', 'one');
   expect(points()).toEqual({ ada: 2 });
+});
+
+const due = (day: string): string =>
+  JSON.stringify({
+    netsplitRubric: 1,
+    dueAt: `2026-${day}T00:00:00Z`,
+    late: { kind: 'percent', percentADay: 50 },
+  });
+
+/** Ada and Bob are a group, and a day late. */
+async function aLateGroup() {
+  const all = aClass();
+  all.lab.write('out/roster.csv', 'student,name,group\nada,Ada,1\nbob,Bob,1\ncy,Cy,2\n');
+  all.lab.write('out/rubric.json', due('10-05'));
+  all.lab.write('out/times.csv', 'student,time\nada,2026-10-05T12:00:00Z\n');
+  all.handIn('d1/ada', 'solution');
+  await all.run('d1', '--round', 'one');
+  expect(all.points()).toEqual({ ada: 1, bob: 1, cy: 0 });
+  return all;
+}
+
+test('after the next assignment, a round takes the rubric, times and groups that the earlier one kept', async () => {
+  const { lab, run, points } = await aLateGroup();
+  lab.write('out/roster.csv', 'student,name,group\nada,Ada,1\nbob,Bob,2\ncy,Cy,2\n');
+  lab.write('out/rubric.json', due('11-05'));
+  lab.write('out/times.csv', 'student,time\nada,2026-11-01T00:00:00Z\n');
+  await run('d1', '--round', 'next');
+  const { text } = await run('--round', 'two', '--from', 'one');
+  expect(text).toContain('Round two reads rubric.json and times.csv from out/rounds/two');
+  expect(text).not.toContain('no score is compared');
+  expect(points()).toEqual({ ada: 1, bob: 1, cy: 0 });
+  expect((await run('--round', 'next', '--resume')).text).not.toContain('reads rubric.json');
+  expect(points()).toEqual({ ada: 2, bob: 0, cy: 0 });
+});
+
+test('a round warns of a new due date, of an old override, and of a write to the round before it', async () => {
+  const { lab, grade, run } = await aLateGroup();
+  await grade('override', 'bob', '0.5', '--test', 'A1', '--why', 'an appeal');
+  lab.write('out/rubric.json', due('11-05'));
+  expect((await run('--round', 'two', '--from', 'one')).text).toContain(
+    'The due date of round two has changed',
+  );
+  expect(lab.read('out/reports/follow-up.csv')).toMatch(
+    /bob.*leaves 1.5 points, and the hand-in earns 2/,
+  );
+  expect((await grade('void', 'A1', '--why', 'unclear')).text).toContain('For one: --round two');
+  const old = await grade('void', 'A1', '--why', 'unclear', '--round', 'one');
+  expect(old.text).toContain('Round two began from round one, and gets none of its later');
+  await grade('forget', '--whole-round', '--yes', '--round', 'one');
+  expect((await run('--round', 'two', '--from', 'one')).exitCode).toBe(0);
 });

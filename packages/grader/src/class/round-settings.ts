@@ -14,5 +14,7 @@ export const roundSettingsSchema = z.object({
   labDir: z.string().optional(),
   /** The name of the round whose hand-ins and decisions this one began with. */
   from: z.string().optional(),
+  /** If a later assignment had begun by then: the time of that earlier round, by which this one is ordered among the others. */
+  orderedAt: z.string().optional(),
 });
 export type RoundSettings = z.infer<typeof roundSettingsSchema>;

@@ -32,6 +32,8 @@ export interface RoundOptions {
   readonly stories?: number;
   /** An earlier round of the lab. A new round begins with its hand-ins and decisions, and takes the omitted options from it. */
   readonly from?: KeptRound | undefined;
+  /** See the setting of this name. */
+  readonly orderedAt?: string | undefined;
   /** Skip the trial of new seeds with the lab's own solution. */
   readonly isUntried?: boolean;
   /** Aborts the trial; then no round begins. */
@@ -92,7 +94,7 @@ export async function openRound(store: ClassStore, given: RoundOptions): Promise
     ...(options.languages === undefined ? {} : { languages: options.languages }),
     ...(hidden === undefined ? {} : { hidden }),
     ...(options.isOutside === true ? { labDir: options.labDir } : {}),
-    ...(from && { from: from.round.name }),
+    ...(from && { from: from.round.name, orderedAt: options.orderedAt }),
   };
   return store.beginRound(round, settings, drawn, from);
 }

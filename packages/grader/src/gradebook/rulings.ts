@@ -10,6 +10,7 @@ export interface Override {
   readonly points: number;
   readonly by: string;
   readonly why: string;
+  readonly at?: string;
 }
 
 /** A comment for a student. */
@@ -69,7 +70,15 @@ export function rulingsOf(decisions: readonly Decision[]): Rulings {
     if (kind === 'override') {
       const { points } = overrideDataSchema.safeParse(data).data ?? {};
       if (points === undefined) continue;
-      overrides.set(`${student} ${test ?? ''}`, { decision: id, student, test, points, by, why });
+      overrides.set(`${student} ${test ?? ''}`, {
+        decision: id,
+        student,
+        test,
+        points,
+        by,
+        why,
+        at,
+      });
     }
     if (kind === 'comment') {
       const text = commentDataSchema.safeParse(data).data?.text ?? why;

@@ -44,6 +44,8 @@ export interface ReportChanges {
   readonly hasOtherScale?: true;
   /** Whether the scores were compared with the round's own kept scores, because the folder has none of that round. */
   readonly isByKeptScores?: true;
+  /** The round of the kept scores, if this one began from it and has no reports yet. */
+  readonly keptRound?: string;
   /** Final scores of the same lab that are lower now. */
   readonly fallen: readonly FollowUp[];
 }
@@ -126,8 +128,11 @@ export function changesSinceReports(
   if (round === book.round.name)
     return { fallen: fallenSince(lastFinal(all.flatMap(current), kept), book) };
   const other = round === undefined ? {} : { otherRound: round };
-  if (kept[0]?.round === book.round.name)
-    return { ...other, fallen: fallenSince(kept, book), isByKeptScores: true };
+  const keptRound = kept[0]?.round;
+  if (keptRound !== undefined) {
+    const source = keptRound === book.round.name ? {} : { keptRound };
+    return { ...other, ...source, fallen: fallenSince(kept, book), isByKeptScores: true };
+  }
   return round !== undefined && worth !== book.students[0]?.worth
     ? { ...other, fallen: [], hasOtherScale: true }
     : { ...other, fallen: fallenSince(all.flatMap(current), book) };

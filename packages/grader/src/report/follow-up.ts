@@ -19,7 +19,7 @@ import { whyUnrun } from './unrun.ts';
 import { waitingFiles } from './waiting-files.ts';
 
 type Book = Pick<Gradebook, 'students' | 'rubric'> &
-  Partial<Pick<Gradebook, 'unclaimed' | 'rulings' | 'stranded'>>;
+  Partial<Pick<Gradebook, 'round' | 'unclaimed' | 'rulings' | 'stranded'>>;
 
 /** A student who needs attention before the grades are final. */
 export interface FollowUp {
@@ -162,7 +162,13 @@ function loweredByHand(grade: StudentGrade, book: Book): string | undefined {
   const { student, attempts, tests, points } = grade;
   const isScoreSet = hasScoreSet(student, book);
   const hasLoweredVoid = tests.some((test) => test.isVoided && test.earned < test.points);
-  if (attempts.length < 2 && !hasLoweredVoid && !isScoreSet) return undefined;
+  // An override from an earlier round may be about a test that is mended now.
+  const isOlder = book.rulings?.overrides.some(
+    (one) =>
+      keyOf(one.student) === keyOf(student.id) &&
+      Date.parse(one.at ?? '') < Date.parse(book.round?.startedAt ?? ''),
+  );
+  if (attempts.length < 2 && !hasLoweredVoid && !isScoreSet && isOlder !== true) return undefined;
   const rivals = attempts.filter(({ isCounted, lateness }) =>
     rubric.counts === 'last' ? isCounted : !lateness.isClosed,
   );

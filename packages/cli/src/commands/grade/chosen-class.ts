@@ -28,7 +28,9 @@ export async function withRound<Given extends PlaceOptions, Result>(
   work: (store: ClassStore, round: KeptRound, options: Given) => Promise<Result>,
 ): Promise<Result> {
   return withClass(options, context, async (store) => {
-    const round = roundNamed(options.round, await store.rounds());
+    const rounds = await store.rounds();
+    const round = roundNamed(options.round, rounds);
+    warnOfSuccessor(round, rounds, context);
     return work(store, round, await withRoundRules(options, store, round, context));
   });
 }
@@ -39,7 +41,7 @@ export function roundNamed(name: string | undefined, rounds: readonly KeptRound[
   if (name === undefined && rounds.length > 1) {
     throw new UsageError(
       `Which round? There are ${names.join(', ')}.`,
-      `For one: --round ${shellWord(names[0] ?? '')}`,
+      `For one: --round ${shellWord(names.at(-1) ?? '')}`,
     );
   }
   const round = rounds.find((one) => name === undefined || one.round.name === name);
@@ -91,4 +93,19 @@ export function untilStopped(): { readonly signal: AbortSignal; readonly release
       for (const name of signals) process.off(name, stop);
     },
   };
+}
+
+/** A hand-in or a decision for the old round would be missing in the new one. */
+export function warnOfSuccessor(
+  { id, round: { name } }: KeptRound,
+  rounds: readonly KeptRound[],
+  { terminal }: Context,
+): void {
+  const next = rounds.findLast((one) => one.id > id && one.settings.from === name)?.round.name;
+  if (next === undefined) return;
+  terminal.aside(
+    terminal.asideColours.yellow(
+      `Round ${next} began from round ${name}, and gets none of its later hand-ins and decisions. For that round, write --round ${shellWord(next)}`,
+    ),
+  );
 }

@@ -20,11 +20,17 @@ import { InputError, UsageError } from '../../errors.ts';
 import { readRules, type RulesOptions } from './gradebook.ts';
 import { count } from '../../terminal/count.ts';
 import { dryRun } from './dry-run.ts';
-import { roundToCarry, sayCarriedOver, warnOfLeftBehind } from './earlier-round.ts';
+import { carriedOptions, sayCarriedOver, warnOfLeftBehind } from './earlier-round.ts';
 import { expectJail } from './jail.ts';
 import { chosen } from './one-submission.ts';
 import { classCommand } from './class-command.ts';
-import { placeOf, type PlaceOptions, roundNamed, untilStopped } from './chosen-class.ts';
+import {
+  placeOf,
+  type PlaceOptions,
+  roundNamed,
+  untilStopped,
+  warnOfSuccessor,
+} from './chosen-class.ts';
 import { sayFollowUps } from './follow-ups.ts';
 import { sayFilesOfLeft } from './left-students.ts';
 import { ClassProgress } from './progress.ts';
@@ -111,8 +117,9 @@ export async function gradeTheClass(
     const rounds = await store.rounds();
     // Without hand-ins, a new round would give every student 0.
     if (paths.length === 0 && options.from === undefined) roundNamed(wanted.name, rounds);
-    const from =
-      options.from === undefined ? undefined : await roundToCarry(store, options.from, wanted);
+    const carried =
+      options.from === undefined ? {} : await carriedOptions(store, options.from, wanted, out);
+    const { from } = carried;
     await expectLanguages(
       options.languages === undefined ? from?.settings.languages : undefined,
       options,
@@ -123,7 +130,7 @@ export async function gradeTheClass(
     const trials: Trial[] = [];
     const round = await grader.openRound(store, {
       ...wanted,
-      from,
+      ...carried,
       isUntried: options.trial === false,
       signal,
       onTrial: (trial) => {
@@ -131,7 +138,7 @@ export async function gradeTheClass(
         terminal.status(`trying seeds on the lab’s own solution: ${trials.length}`);
       },
     });
-    if (earlier === undefined && from !== undefined)
+    if (from !== undefined)
       await sayCarriedOver(
         store,
         round,
@@ -142,6 +149,7 @@ export async function gradeTheClass(
     const given = await withRoundRules({ ...options, out }, store, round, context);
     const rules = isContinued ? await asInLastReports(given, round, context) : given;
     const handIns = await store.handIns(round);
+    warnOfSuccessor(round, rounds, context);
     warnOfOtherRound(round, rounds, paths.length > 0 ? handIns.length : 0, out, context);
     if (earlier === undefined && from === undefined)
       await warnOfLeftBehind(store, round, lastRoundIn(out), context);

@@ -8,19 +8,22 @@ import { count } from '../../terminal/count.ts';
 import { type PlaceOptions, roundNamed } from './chosen-class.ts';
 import { classCommand } from './class-command.ts';
 import { copyOptions } from './last-report.ts';
-import { latestRoundIn } from './results-folder.ts';
-import { copiesOf } from './round-rules.ts';
+import { latestRoundIn, orderedAt } from './results-folder.ts';
+import { inheritCopies } from './round-rules.ts';
 
 /**
- * The round that `--from` names.
+ * The options with which a new round begins from the round of this name. None if it has begun so already.
  *
  * @throws {InputError} if the wanted round cannot take its class
  */
-export async function roundToCarry(
+export async function carriedOptions(
   store: ClassStore,
   name: string,
   wanted: RoundOptions,
-): Promise<KeptRound> {
+  out: string,
+): Promise<Pick<RoundOptions, 'from' | 'orderedAt'>> {
+  const own = await store.round(wanted.name);
+  if (own?.settings.from === name) return {};
   const from = roundNamed(name, await store.rounds());
   if (wanted.name === name) {
     throw new UsageError(
@@ -33,16 +36,16 @@ export async function roundToCarry(
       `Round ${name} is of the lab ${from.round.lab}, and not of ${wanted.lab}.`,
     );
   }
-  const own = await store.round(wanted.name);
-  if (own !== undefined && own.settings.from !== name) {
+  if (own !== undefined) {
     throw new InputError(
       `Round ${wanted.name} has begun without --from ${name}.`,
       'Give --round a new name.',
     );
   }
   const { expectWholeIntake } = await import('@netsplit/grader');
-  if (own === undefined) await expectWholeIntake(store, from);
-  return from;
+  await expectWholeIntake(store, from);
+  const latest = await latestRoundIn(out, store, from);
+  return latest.startedAt > orderedAt(from) ? { from, orderedAt: orderedAt(from) } : { from };
 }
 
 /** Says what a new round has taken from an earlier one, and gives it the options of that round's last reports. */
@@ -53,10 +56,11 @@ export async function sayCarriedOver(
   { labTests, ...place }: PlaceOptions & { readonly out: string; readonly labTests: number },
   context: Context,
 ): Promise<void> {
-  const { terminal, desk } = context;
+  const { terminal } = context;
   const warn = (text: string): void => terminal.aside(terminal.asideColours.yellow(text));
   const [name, earlier] = [round.round.name, from.round.name];
   copyOptions(place.out, earlier, name);
+  await inheritCopies(round, from, place.out);
   const { voided, overrides, comments } = await rulingsIn(store, round);
   const taken = [
     count((await store.handIns(round)).length, 'hand-in'),
@@ -75,11 +79,6 @@ export async function sayCarriedOver(
   if (unused > 0)
     terminal.aside(
       `It leaves out ${count(unused, 'test')} of the lab. For other tests, begin a round with --tests.`,
-    );
-  const latest = await latestRoundIn(place.out, store, from, name);
-  if (latest.name !== earlier)
-    warn(
-      `The rubric and the times in the results are those of round ${latest.name}. If this round needs those of round ${earlier}, copy them from ${desk.shown(await copiesOf(from, place.out))}`,
     );
 }
 

@@ -14,7 +14,7 @@ export function sayReportChanges(
   { terminal, desk }: Context,
 ): void {
   const { round } = book;
-  const { otherRound, isByKeptScores = false, hasOtherScale = false } = changes;
+  const { otherRound, keptRound, isByKeptScores = false, hasOtherScale = false } = changes;
   // A later round says nothing about the scores that an earlier one had.
   const isComparable =
     otherRound === undefined || isByKeptScores || (laterRound === undefined && !hasOtherScale);
@@ -26,7 +26,7 @@ export function sayReportChanges(
   if (!isComparable || fallen.length === 0) return;
   const warn = (text: string): void => terminal.aside(terminal.asideColours.yellow(text));
   const others = isByKeptScores
-    ? 'the last reports of this round'
+    ? `the last reports of ${keptRound === undefined ? 'this round' : `round ${keptRound}`}`
     : `the reports of round ${otherRound}`;
   const reports = otherRound === undefined ? 'the last reports' : others;
   warn(

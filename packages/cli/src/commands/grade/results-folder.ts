@@ -26,24 +26,25 @@ export function lastRoundIn(out: string): string | undefined {
   return readLine(join(out, COMMITMENT))?.round;
 }
 
-/**
- * The round of a folder that began last; `own` if none began later. A server also has the rounds of other folders.
- *
- * @param except the name of a round that has just begun, and does not count
- */
+/** The time by which a round is ordered. A new round for an old assignment does not become the latest. */
+export function orderedAt({ round, settings }: KeptRound): string {
+  return settings.orderedAt ?? round.startedAt;
+}
+
+/** The round of a folder that began last; `own` if none began later. A server also has the rounds of other folders. */
 export async function latestRoundIn(
   out: string,
   store: ClassStore,
   own: KeptRound,
-  except?: string,
 ): Promise<Pick<Round, 'name' | 'startedAt'>> {
+  const placed = (kept: KeptRound) => ({ name: kept.round.name, startedAt: orderedAt(kept) });
   const [noted, last] = [readLine(join(out, LATEST)), lastRoundIn(out)];
   const rounds = (await store.rounds())
-    .map(({ round }) => round)
-    .filter(({ name }) => name !== except && (store.database.kind !== 'server' || name === last));
+    .map(placed)
+    .filter(({ name }) => store.database.kind !== 'server' || name === last);
   return [...rounds, ...(noted ? [{ name: noted.round, startedAt: noted.word }] : [])].reduce(
     (latest, one) => (one.startedAt > latest.startedAt ? one : latest),
-    own.round,
+    placed(own),
   );
 }
 

@@ -8,9 +8,10 @@ import { writeWhole } from '@netsplit/course/durable';
 import type { ClassStore, KeptRound, Student } from '@netsplit/grader';
 import type { Context } from '../../command.ts';
 import { rosterFor, type Rules, ruleFiles, type RulesOptions, TIMES_FILES } from './gradebook.ts';
-import { latestRoundIn, notedLatestRound, noteLatestRound } from './results-folder.ts';
+import { latestRoundIn, notedLatestRound, noteLatestRound, orderedAt } from './results-folder.ts';
 
 const RUBRIC = 'rubric.json';
+export const SCORES = 'scores.jsonl';
 /** The copy of a round without a rubric. So each round that has copies has this file. */
 const NO_RUBRIC = Buffer.from('{ "netsplitRubric": 1 }\n');
 
@@ -23,6 +24,15 @@ export async function copiesOf(
   return join(out, 'rounds', folderName(round.name, 'round'));
 }
 
+/** Gives a new round the copies and kept scores of the round that it begins from. */
+export async function inheritCopies(round: KeptRound, from: KeptRound, out: string): Promise<void> {
+  const [source, target] = [await copiesOf(from, out), await copiesOf(round, out)];
+  for (const name of [...TIMES_FILES, SCORES, RUBRIC]) {
+    if (existsSync(join(source, name)))
+      writeWhole(join(target, name), readFileSync(join(source, name)));
+  }
+}
+
 /** Points the options of an earlier round to its own copies and groups. */
 export async function withRoundRules<Given extends RulesOptions>(
   options: Given,
@@ -33,7 +43,7 @@ export async function withRoundRules<Given extends RulesOptions>(
   if (options.out === undefined) return options;
   const out = resolve(desk.cwd, options.out);
   const latest = await latestRoundIn(out, store, round);
-  if (latest.startedAt <= round.round.startedAt) return options;
+  if (latest.startedAt <= orderedAt(round)) return options;
   const copies = await copiesOf(round, out);
   const hasCopies = existsSync(join(copies, RUBRIC));
   const { groupsOfRound } = await import('@netsplit/grader');

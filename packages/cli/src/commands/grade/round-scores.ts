@@ -6,7 +6,7 @@ import { writeWhole } from '@netsplit/course/durable';
 import type { ForgetPlan, KeptRound } from '@netsplit/grader';
 import type { Context } from '../../command.ts';
 import type { RulesOptions } from './gradebook.ts';
-import { copiesOf } from './round-rules.ts';
+import { copiesOf, SCORES } from './round-rules.ts';
 
 /** The file of a round's kept scores. */
 export async function scoresFileOf(
@@ -15,7 +15,7 @@ export async function scoresFileOf(
   { desk }: Context,
 ): Promise<string | undefined> {
   if (out === undefined) return undefined;
-  return join(await copiesOf(round, resolve(desk.cwd, out)), 'scores.jsonl');
+  return join(await copiesOf(round, resolve(desk.cwd, out)), SCORES);
 }
 
 /** Deletes a student's line from a round's kept scores. */
