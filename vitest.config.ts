@@ -14,11 +14,11 @@ const ENV = { NO_COLOR: '1', NETSPLIT_LAUNCHER: join(ROOT, 'packages/cli/bin/run
 
 /** The options of every project. */
 const SHARED = {
-  // With extra certificates, Node 20 takes three times as long to start. The tests start it hundreds of times, and use no network.
+  // With extra certificates, Node takes longer to start. The tests start it hundreds of times, and use no network.
   env: { ...ENV, NODE_EXTRA_CA_CERTS: '' },
   // Projects share compiled modules only if they have the same root.
   root: ROOT,
-  experimental: { fsModuleCache: true },
+  fsModuleCache: true,
 };
 
 /** Whole runs of a lab's tests on a second solution: they take as long as those on the reference. */

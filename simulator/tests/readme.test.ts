@@ -10,7 +10,7 @@ const snippets = [...readme.matchAll(/```ts\n([\s\S]*?)```/g)].map(([, code]) =>
 
 async function run(example: string): Promise<string> {
   const path = fileURLToPath(new URL(`../examples/${example}.ts`, import.meta.url));
-  const { stdout } = await promisify(execFile)(process.execPath, ['--import', 'tsx', path]);
+  const { stdout } = await promisify(execFile)(process.execPath, [path]);
   return stdout;
 }
 

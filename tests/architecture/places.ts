@@ -307,7 +307,7 @@ export const PLACES: readonly Place[] = [
   },
   {
     where: 'packages/netsplit/build/**',
-    may: ['packages/netsplit/build/**', ...COURSE, ...HANDOUT, 'tsx/esm/api', 'node:**'],
+    may: ['packages/netsplit/build/**', ...COURSE, ...HANDOUT, 'node:**'],
     packages: 'named',
     why: 'it compiles the other rooms, and runs none of them',
   },

@@ -79,4 +79,4 @@ const score: ClusterScore = {
   processBytes,
 };
 process.send?.(score);
-process.disconnect();
+process.disconnect?.();

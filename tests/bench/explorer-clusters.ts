@@ -50,7 +50,7 @@ export async function measureClusters(rounds: number): Promise<readonly ClusterS
 }
 
 async function run(entry: ClusterEntry): Promise<ClusterScore> {
-  const child = fork(RUN, [JSON.stringify(entry)], { execArgv: ['--import', 'tsx'] });
+  const child = fork(RUN, [JSON.stringify(entry)], { execArgv: [] });
   const [score] = (await once(child, 'message')) as [ClusterScore];
   return score;
 }

@@ -86,4 +86,4 @@ const score: ExplorerScore = {
   processBytes,
 };
 process.send?.(score);
-process.disconnect();
+process.disconnect?.();

@@ -44,7 +44,7 @@ const AIM_AT = 7;
 const RUN = fileURLToPath(new URL('./explorer-run.ts', import.meta.url));
 
 async function run(entry: ExplorerEntry): Promise<ExplorerScore> {
-  const child = fork(RUN, [JSON.stringify(entry)], { execArgv: ['--import', 'tsx'] });
+  const child = fork(RUN, [JSON.stringify(entry)], { execArgv: [] });
   const [score] = (await once(child, 'message')) as [ExplorerScore];
   return score;
 }

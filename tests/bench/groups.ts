@@ -69,7 +69,7 @@ export async function benchGroups(bench: GroupBench): Promise<void> {
 }
 
 function measureApart(file: string, members: number): GroupScore {
-  const flags = ['--expose-gc', '--max-old-space-size=8000', '--import', 'tsx'];
+  const flags = ['--expose-gc', '--max-old-space-size=8000'];
   const score = execFileSync(process.execPath, [...flags, file, '--members', String(members)], {
     encoding: 'utf8',
   });

@@ -180,7 +180,7 @@ if (options.row !== undefined) {
 
 function apart(what: string, size: number): Row[] {
   if (IS_SMOKE) return measure(what, size);
-  const flags = ['--expose-gc', '--max-old-space-size=4000', '--import', 'tsx'];
+  const flags = ['--expose-gc', '--max-old-space-size=4000'];
   const said = execFileSync(
     process.execPath,
     [...flags, fileURLToPath(import.meta.url), '--row', `${what}/${size}`],

@@ -13,7 +13,7 @@ const SCALES = fileURLToPath(new URL('./scales.ts', import.meta.url));
 export function measureMemory(): Use[] {
   const weigh = (what: string): number =>
     Number(
-      execFileSync(process.execPath, ['--expose-gc', '--import', 'tsx', SCALES, what], {
+      execFileSync(process.execPath, ['--expose-gc', SCALES, what], {
         encoding: 'utf8',
       }),
     );

@@ -26,7 +26,7 @@ export async function measure(
   entries: readonly Entry[],
   { rounds, wallMs, onRound }: RoundOptions,
 ): Promise<Measurement[]> {
-  const start = (): ChildProcess => fork(ARENA, { execArgv: ['--import', 'tsx'] });
+  const start = (): ChildProcess => fork(ARENA, { execArgv: [] });
   const shared = IS_SMOKE ? start() : undefined;
   const lanes = entries.map((entry) => ({
     entry,

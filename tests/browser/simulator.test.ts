@@ -20,7 +20,7 @@ async function bundle(contents: string): Promise<string> {
     write: false,
     format: 'iife',
     platform: 'browser',
-    target: 'es2023',
+    target: 'es2025',
     logLevel: 'silent',
     globalName: 'page',
   } as const satisfies BuildOptions;
@@ -69,7 +69,7 @@ async function inChromium(path: string): Promise<InPage> {
 /** As `npm test` does it in Node.js: the harness's own realm, a hundred seeds. */
 async function inNode(): Promise<readonly string[]> {
   const hundredSeeds = join(ROOT, 'tests/determinism/hundred-seeds.ts');
-  const { stdout } = await promisify(execFile)(process.execPath, ['--import', 'tsx', hundredSeeds]);
+  const { stdout } = await promisify(execFile)(process.execPath, [hundredSeeds]);
   return (JSON.parse(stdout) as { fingerprints: string[] }).fingerprints;
 }
 

@@ -131,7 +131,9 @@ function mapOf({ sourceMapURL = '' }: Script): SourceMap | undefined {
 /** Finds a file's name in a script's source map. */
 function sourceOf(file: string, script: Script, map: SourceMap): string | undefined {
   const url = pathToFileURL(file).href;
-  return map.payload.sources.find((source) => new URL(source, script.url).href === url);
+  return map.payload.sources
+    .filter((source) => source !== null)
+    .find((source) => new URL(source, script.url).href === url);
 }
 
 /** Where a line of a source begins in what was made of it; lines and columns from 0. */

@@ -12,7 +12,7 @@ interface Printed {
 /** A hundred seeds in a process of their own. */
 async function hundredSeeds(): Promise<readonly string[]> {
   const script = join(import.meta.dirname, 'hundred-seeds.ts');
-  const { stdout } = await run(process.execPath, ['--import', 'tsx', script]);
+  const { stdout } = await run(process.execPath, [script]);
   return (JSON.parse(stdout) as Printed).fingerprints;
 }
 

@@ -185,7 +185,7 @@ describe('in a fresh clone', () => {
     const file = join(folder, 'commands.json');
     const out = join(folder, 'results.json');
     writeFileSync(file, JSON.stringify(asked));
-    const ended = await newcomer.node('--import', 'tsx', 'tests/docs/typist.ts', file, out);
+    const ended = await newcomer.node('tests/docs/typist.ts', file, out);
     if (ended.exitCode !== 0) throw new Error(ended.stderr);
     const [, ...all] = JSON.parse(readFileSync(out, 'utf8')) as Result[];
     for (const [index, { typed }] of lines.entries()) {

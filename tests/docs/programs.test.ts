@@ -146,7 +146,7 @@ async function typeErrors(
     compilerOptions: {
       verbatimModuleSyntax: false,
       isolatedModules: false,
-      lib: ['ES2023', 'DOM'],
+      lib: ['ES2025', 'DOM'],
     },
     files: names,
   };
@@ -191,6 +191,6 @@ async function run(folder: string, names: readonly string[]): Promise<Ran> {
     }
     writeFileSync('ran.json', JSON.stringify({ logs, errors }));`;
   writeFileSync(join(folder, 'runner.mjs'), runner);
-  await promisify(execFile)(process.execPath, ['--import', 'tsx', 'runner.mjs'], { cwd: folder });
+  await promisify(execFile)(process.execPath, ['runner.mjs'], { cwd: folder });
   return JSON.parse(readFileSync(join(folder, 'ran.json'), 'utf8')) as Ran;
 }

@@ -33,7 +33,7 @@ afterAll(() => outsider.leave());
 
 /** A TypeScript program, run by Node in the folder of the project. */
 async function run(name: string, source: string, exitCode = 0): Promise<string> {
-  const { code } = await transform(source, { loader: 'ts', target: 'es2023' });
+  const { code } = await transform(source, { loader: 'ts', target: 'es2025' });
   outsider.write(`${name}.mjs`, code);
   const ended = await outsider.node(`${name}.mjs`);
   expect(ended.stderr).toBe('');
@@ -131,9 +131,9 @@ describe('the package netsplit, installed elsewhere', () => {
       JSON.stringify({
         compilerOptions: {
           ...resolution,
-          target: 'es2023',
+          target: 'es2025',
           // No types of Node's: the package must do without. The programs need `console`.
-          lib: ['es2023'],
+          lib: ['es2025'],
           types: [],
           strict: true,
           exactOptionalPropertyTypes: true,

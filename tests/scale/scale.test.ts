@@ -11,7 +11,7 @@ const NOISE_MB = 3;
 function run(args: readonly string[], heapLimitMb: number): Record<string, number | number[]> {
   const said = execFileSync(
     process.execPath,
-    [`--max-old-space-size=${heapLimitMb}`, '--expose-gc', '--import', 'tsx', CLUSTER, ...args],
+    [`--max-old-space-size=${heapLimitMb}`, '--expose-gc', CLUSTER, ...args],
     { encoding: 'utf8' },
   );
   return JSON.parse(said) as Record<string, number | number[]>;

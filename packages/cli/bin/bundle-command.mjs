@@ -9,10 +9,10 @@ const require = createRequire(import.meta.url);
 /** Packages of others that go into the bundle, because they consist of many files. The rest are loaded from where they are installed. */
 const BUNDLED_PACKAGES = ['zod', 'diff', 'csv-parse', '@noble/hashes'];
 
-/** Packages in CommonJS. To import one, Node 20 first searches its text for exports, which takes longer than to run it. */
-const REQUIRED_PACKAGES = /^(esbuild|commander)$/;
+/** Packages in CommonJS. To import one, Node first searches its text for exports, which takes longer than to run it. */
+const REQUIRED_PACKAGES = /^esbuild$/;
 
-/** Packages in CommonJS that few runs call. They are loaded at the first use of their default export. */
+/** Packages that few runs call. They are loaded at the first use of their default export. */
 const LATE_PACKAGES = /^iconv-lite$/;
 
 /** Options of esbuild for entries that share their common modules. */
@@ -22,7 +22,7 @@ export const SHARED_MODULES = {
   splitting: true,
   format: 'esm',
   platform: 'node',
-  target: 'node20',
+  target: 'node26',
   metafile: true,
   logLevel: 'silent',
 };

@@ -1,5 +1,5 @@
-// Node 20 imports TypeScript only through module hooks, whose thread takes longer to start than most tests run. So the command
-// imports a lab's files from a bundle, which it keeps beside its own.
+// Importing a lab's TypeScript file by file takes longer than most tests run. So the command imports a lab's files from a bundle,
+// which it keeps beside its own.
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { join, resolve, sep } from 'node:path';

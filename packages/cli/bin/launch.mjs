@@ -3,14 +3,11 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { sourceOf } from './command-bundle.mjs';
 import { loadEntry } from './load-entry.mjs';
-import { endWithLauncher, relaunch, shouldRelaunch } from './relaunch.mjs';
 
 const ROOT = join(dirname(fileURLToPath(import.meta.url)), '../../..');
 
 /** Runs the command. */
 export async function launch() {
-  if (shouldRelaunch()) return relaunch();
-  endWithLauncher();
   // The grader starts its processes with this script.
   process.env['NETSPLIT_LAUNCHER'] = fileURLToPath(new URL('run-entry.mjs', import.meta.url));
   const { main } = await loadEntry(sourceOf('main'), ifInstalled);

@@ -1,5 +1,6 @@
-import * as module from 'node:module';
+import { enableCompileCache, registerHooks } from 'node:module';
 import { pathToFileURL } from 'node:url';
+import { resolvingTo } from './bundled-libraries.mjs';
 import { commandBundle } from './command-bundle.mjs';
 
 /** The URL of each library, if this thread runs from the bundle. */
@@ -12,8 +13,8 @@ let bundledLibraries = {};
  * @param around wraps each step that needs installed packages
  */
 export async function loadEntry(source, around = (load) => load()) {
-  // Compiled code is kept for the next start, in the system's temporary folder. Node 20 cannot do it.
-  module.enableCompileCache?.();
+  // Compiled code is kept for the next start, in the system's temporary folder.
+  enableCompileCache();
   const bundle = await commandBundle();
   const url = bundle?.entries[source];
   if (bundle === undefined) await around(register);
@@ -35,8 +36,9 @@ const register = () => import('@netsplit/harness/register');
 /** The harness imports a lab's files through this loader: see its `subject/lab-file.ts`. */
 function offerLabLoader(bundle, around) {
   let allowed;
-  const allowSources = () =>
-    (allowed ??= around(() => register().then(() => useLibraries(bundle.libraries))));
+  // This hook is registered last, and therefore asked first.
+  const useLibraries = () => void registerHooks({ resolve: resolvingTo(bundle.libraries) });
+  const allowSources = () => (allowed ??= around(() => register().then(useLibraries)));
   const urlOf = async (file) => {
     const { bundledLabFile } = await import('./lab-bundle.mjs');
     const copy = await bundledLabFile(file, bundle);
@@ -45,15 +47,4 @@ function offerLabLoader(bundle, around) {
     return copy ?? pathToFileURL(file).href;
   };
   return (globalThis[Symbol.for('netsplit.labLoader')] = { allowSources, urlOf });
-}
-
-/** Registered last, and therefore asked first. */
-async function useLibraries(libraries) {
-  const hooks = './bundled-libraries.mjs';
-  if (module.registerHooks === undefined) {
-    return module.register(hooks, { parentURL: import.meta.url, data: libraries });
-  }
-  const { initialize, resolve } = await import(hooks);
-  initialize(libraries);
-  module.registerHooks({ resolve });
 }

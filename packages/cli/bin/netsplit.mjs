@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// The `netsplit` command: Node 20 cannot run TypeScript, so tsx is registered first and does.
+// The `netsplit` command. It checks the version of Node before it loads newer syntax.
 import { requireNode } from './node-version.mjs';
 
 requireNode();

@@ -4,7 +4,7 @@ import { constants } from 'node:os';
 import { basename, join } from 'node:path';
 import { registryAdvice } from './install-advice.mjs';
 
-// devDependencies hold what the course runs on (tsx, vitest), so NODE_ENV=production must not leave them out.
+// devDependencies hold what the course runs on (typescript, vitest), so NODE_ENV=production must not leave them out.
 const ARGS = [
   'ci',
   '--include=dev',

@@ -2,8 +2,9 @@
 import { expect, test } from 'vitest';
 
 interface Hooks {
-  initialize(libraries: Readonly<Record<string, string>>): void;
-  resolve(name: string, context: object, next: () => string): unknown;
+  resolvingTo(
+    libraries: Record<string, string>,
+  ): (name: string, context: object, next: () => string) => unknown;
 }
 
 test('an import finds the bundled library, and require.resolve the source file', async () => {
@@ -11,9 +12,9 @@ test('an import finds the bundled library, and require.resolve the source file',
     new URL('../bin/bundled-libraries.mjs', import.meta.url).href
   )) as Hooks;
   const library = '@netsplit/simulator/host';
-  hooks.initialize({ [library]: 'file:///bundle/host.mjs' });
+  const resolve = hooks.resolvingTo({ [library]: 'file:///bundle/host.mjs' });
   const found = (way: string) =>
-    hooks.resolve(library, { conditions: ['node', way] }, () => 'its source file');
+    resolve(library, { conditions: ['node', way] }, () => 'its source file');
   expect(found('import')).toMatchObject({ url: 'file:///bundle/host.mjs' });
   expect(found('require')).toBe('its source file');
 });

@@ -173,7 +173,7 @@ describe('netsplit submit', () => {
     expect(createHash('sha256').update(first).digest('hex')).toBe(sha256);
     expect(JSON.parse(readFileSync(receipt, 'utf8'))).toMatchObject({ lab: 'echo', sha256 });
     const paths: string[] = [];
-    await list({ file: archive, onReadEntry: (entry) => paths.push(entry.path) });
+    await list({ file: archive, onEntry: (entry) => void paths.push(entry.path) });
     expect(paths).toEqual(['submission.json', 'src/index.ts', 'src/more/deep.ts']);
 
     lab.solve();

@@ -35,7 +35,7 @@ beforeAll(async () => {
   write('results/rubric.json', '{"netsplitRubric":1,"counts":"best"}');
 }, 120_000);
 
-describe.sequential('after the grading', () => {
+describe('after the grading', () => {
   test('a late hand-in gets a warning that the seeds are known', async () => {
     expect(await grade('seeds')).toContain(`netsplit test ${LAB} --runs 100 --seed 11`);
     handIn('ann', 'starter');

@@ -35,7 +35,7 @@ const points = (): Record<string, number> =>
 
 const ALIKE = '<bdi>The lab’s own solution</bdi>';
 
-describe.sequential('a class that is graded', () => {
+describe('a class that is graded', () => {
   test('is reported with the lab’s own points', async () => {
     const said = await typed({ dir }, 'grade', 'report', ...OUT);
     expect(said.exitCode).toBe(0);

@@ -46,6 +46,16 @@ export function before(): void {
   expect((await lab.netsplit(A1)).stdout).toContain('Error: beside');
 });
 
+test('a lab that runs from its sources may have enums, and imports without an ending', async () => {
+  const lab = labWith(`import { Word } from './word';
+export function before(): void {
+  throw new Error(import.meta.url && Word.Beside);
+}
+`);
+  lab.write('tests/word.ts', "export enum Word { Beside = 'beside' }");
+  expect((await lab.netsplit(A1)).stdout).toContain('Error: beside');
+});
+
 test('a broken scenario does not keep the tests from running', async () => {
   const lab = new LoneLab();
   lab.write('scenarios/index.ts', 'export const = ;');

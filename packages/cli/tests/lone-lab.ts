@@ -172,7 +172,7 @@ const FILES: Readonly<Record<string, string>> = {
   'package.json': '{"type":"module"}',
   'tsconfig.json': JSON.stringify({
     compilerOptions: {
-      target: 'ES2023',
+      target: 'ES2025',
       module: 'NodeNext',
       strict: true,
       skipLibCheck: true,

@@ -204,15 +204,15 @@ describe('Node’s version', async () => {
     complaintAboutNode(version: string, executable: string): string | undefined;
   };
 
-  test.each(['20.19.0', '20.20.2', '22.0.0', '24.1.0', '100.0.0'])('%s will do', (version) => {
+  test.each(['26.0.0', '26.15.1', '28.1.0', '100.0.0'])('%s will do', (version) => {
     expect(complaintAboutNode(version, 'node')).toBeUndefined();
   });
 
-  test.each(['20.18.3', '18.20.0', '12.22.12', '0.10.48'])(
+  test.each(['25.9.0', '20.20.2', '12.22.12', '0.10.48'])(
     '%s is refused in a sentence',
     (version) => {
       expect(complaintAboutNode(version, '/usr/bin/node')).toMatch(
-        new RegExp(`needs Node 20.19 or newer, and this is Node ${version} \\(/usr/bin/node\\)`),
+        new RegExp(`needs Node 26 or newer, and this is Node ${version} \\(/usr/bin/node\\)`),
       );
     },
   );

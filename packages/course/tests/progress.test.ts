@@ -135,7 +135,7 @@ describe('progress', () => {
         progress.record('raft', { [process.argv[1] + count]: ${JSON.stringify(passed)} });
       }`;
     const writers = ['A', 'B', 'C'].map((name) =>
-      spawn(process.execPath, ['--import', 'tsx', '--input-type=module', '-e', script, name], {
+      spawn(process.execPath, ['--input-type=module', '-e', script, name], {
         stdio: 'inherit',
         cwd: fileURLToPath(new URL('..', import.meta.url)),
       }),

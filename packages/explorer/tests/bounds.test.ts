@@ -21,7 +21,7 @@ const ENDLESS = `
 `;
 
 test('a search without bounds ends before the heap does, and keeps what it found', () => {
-  const options = ['--max-old-space-size=80', '--import', 'tsx', '--input-type=module', '-e'];
+  const options = ['--max-old-space-size=80', '--input-type=module', '-e'];
   const cwd = import.meta.dirname;
   const said = execFileSync(process.execPath, [...options, ENDLESS], { cwd, encoding: 'utf8' });
   expect(JSON.parse(said)).toEqual([true, 'memory', 'holds']);

@@ -12,6 +12,6 @@ test('the README shows the example and its real output', async () => {
   const example = read('examples/counter.ts').replace("'@netsplit/", "'netsplit/");
   expect(readme).toContain(`\`\`\`ts\n${example}\`\`\`\n`);
   const path = fileURLToPath(new URL('../examples/counter.ts', import.meta.url));
-  const { stdout } = await promisify(execFile)(process.execPath, ['--import', 'tsx', path]);
+  const { stdout } = await promisify(execFile)(process.execPath, [path]);
   expect(readme).toContain(`It prints\n\n\`\`\`\n${stdout}\`\`\`\n`);
 });

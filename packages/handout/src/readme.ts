@@ -17,7 +17,7 @@ ${
     : ''
 }
 Labs on distributed systems. You write the nodes, in TypeScript; a simulator runs a cluster of them, cuts its network, and shows you what
-happened. You need Node 20.19 or newer${offline ? '. All packages are in the folder `offline`: no network is needed' : ''}.
+happened. You need Node 26 or newer${offline ? '. All packages are in the folder `offline`: no network is needed' : ''}.
 
 \`\`\`sh
 npm start                 # installs what is needed, then says what to do next

@@ -1,4 +1,4 @@
-import { readFile } from 'node:fs/promises';
+import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { pathToFileURL } from 'node:url';
 
@@ -22,8 +22,8 @@ export function resolve(specifier, context, next) {
 const INSTALLED_JAVASCRIPT = /^file:.*\/node_modules\/.*\.m?js$/;
 
 /** Loads installed modules as they are. tsx would rewrite each of them at each start, which takes longer than most commands. */
-export async function load(url, context, next) {
+export function load(url, context, next) {
   return context.format === 'module' && INSTALLED_JAVASCRIPT.test(url)
-    ? { format: 'module', source: await readFile(new URL(url)), shortCircuit: true }
+    ? { format: 'module', source: readFileSync(new URL(url)), shortCircuit: true }
     : next(url, context);
 }

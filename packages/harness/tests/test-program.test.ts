@@ -13,11 +13,10 @@ const program = (...options: string[]) => run('rare.ts', ...options);
 
 function run(name: string, ...options: string[]) {
   const file = join(import.meta.dirname, 'program', name);
-  const { stdout, stderr, status } = spawnSync(
-    process.execPath,
-    ['--import', 'tsx', file, ...options],
-    { encoding: 'utf8', env: { ...process.env, CI: '', TRACES: traces } },
-  );
+  const { stdout, stderr, status } = spawnSync(process.execPath, [file, ...options], {
+    encoding: 'utf8',
+    env: { ...process.env, CI: '', TRACES: traces },
+  });
   return { stdout, stderr, status };
 }
 

@@ -1,7 +1,3 @@
 // npm runs `prepare` after each installation in a clone, where nothing has to be compiled, and after the one that it makes itself
 // to pack a git dependency. This variable, which keeps npm from preparing a repository twice, is set in the second case only.
-if (process.env['_PACOTE_NO_PREPARE_'] !== undefined) {
-  const { register } = await import('tsx/esm/api');
-  register();
-  await import('./build.ts');
-}
+if (process.env['_PACOTE_NO_PREPARE_'] !== undefined) await import('./build.ts');

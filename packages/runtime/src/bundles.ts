@@ -45,7 +45,7 @@ async function bundle(options: BuildOptions): Promise<string> {
     bundle: true,
     write: false,
     platform: 'node',
-    target: 'node20',
+    target: 'node26',
     logLevel: 'silent',
   });
   return outputFiles[0]?.text ?? '';

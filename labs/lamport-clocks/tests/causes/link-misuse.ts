@@ -17,7 +17,7 @@ export function linksBypassed<P extends Linked>(cluster: Cluster<P>): StallCause
   if (bare !== undefined) {
     return {
       sentence: `${bare.node} sent ${bare.to} a message with send() at #${bare.event}, and such a message never reaches onDelivery`,
-      at: bare as Act<P>,
+      at: bare,
       advice:
         'Send with transmit or transmitToAll, not with send or broadcast. The links hand over only what they have sent.',
     };

@@ -81,7 +81,7 @@ function expectSame(entry: Entry, begun: Entry): void {
   }
 }
 
-// Each operation is written out: on Node 20, a field after a leading spread is slow to add and to read.
+// Each operation is written out: in V8, a field after a leading spread is slow to add and to read.
 
 function unfinished({ entry: { line: id, process, input }, invokedAt }: Open): Operation {
   return { id, process, input, invokedAt, outcome: 'info' };

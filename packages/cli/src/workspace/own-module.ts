@@ -38,7 +38,7 @@ async function bundle(path: string, name: string): Promise<string> {
       outfile: `${path}.bundle.mjs`,
       format: 'esm',
       platform: 'node',
-      target: 'node20',
+      target: 'node26',
       sourcemap: 'inline',
       // esbuild never ends if it has to quote a file whose last line ends in a Latin-1 letter.
       sourcesContent: false,

@@ -34,7 +34,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v4
         with:
-          node-version: 20
+          node-version: 26
       - name: What the jail is made of
         # Ubuntu 24.04 lets programs make namespaces only where a profile of AppArmor says so; the runner is thrown away.
         run: |

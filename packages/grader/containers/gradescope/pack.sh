@@ -20,7 +20,7 @@ folder() {
 bundle_hidden() {
   local input place own
   rm -f "$PACK/hidden/index.ts"
-  (cd -P "$HIDDEN" && "$ESBUILD" index.ts --bundle --format=esm --platform=node --target=node20 --packages=external \
+  (cd -P "$HIDDEN" && "$ESBUILD" index.ts --bundle --format=esm --platform=node --target=node26 --packages=external \
     --charset=utf8 --log-level=error --outfile="$PACK/hidden/index.ts" --metafile="$PACK/inputs.json") ||
     refuse "The hidden tests in $HIDDEN cannot be read."
   own=$(cd -P "$ROOT/labs/$LAB" && pwd)

@@ -4,7 +4,7 @@ set -euo pipefail
 
 AUTOGRADER=${AUTOGRADER:-/autograder}
 COURSE=${NETSPLIT_COURSE:-/opt/netsplit}
-NODE_MAJOR=20
+NODE_MAJOR=26
 
 export DEBIAN_FRONTEND=noninteractive
 apt-get update

@@ -1,6 +1,6 @@
 # A Linux machine to grade on, for instructors with macOS or Windows. From the top of the course:
 #   docker build -t netsplit-grade -f packages/grader/containers/linux/Dockerfile .
-FROM node:20-bookworm-slim
+FROM node:26-bookworm-slim
 
 RUN apt-get update \
   && apt-get install -y --no-install-recommends bubblewrap util-linux libc-bin \

@@ -52,7 +52,7 @@ async function bundle(folder: string, base?: string): Promise<string> {
       write: false,
       format: 'esm',
       platform: 'node',
-      target: 'node20',
+      target: 'node26',
       packages: 'external',
       logLevel: 'silent',
     });

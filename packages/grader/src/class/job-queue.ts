@@ -1,10 +1,12 @@
-import type PgBoss from 'pg-boss';
-import type { Database, Sql } from './sql.ts';
+import type { Db, PgBoss } from 'pg-boss';
+import type { Database, Sql, SqlValue } from './sql.ts';
 import type { KeptRound } from './store.ts';
 
 /** Longer than any round: heartbeats find lost workers, so jobs must not expire by themselves. */
 const EXPIRES_S = 23 * 3600;
-const KEPT_MS = 400 * 24 * 3600 * 1000;
+const KEPT_S = 400 * 24 * 3600;
+/** Not the default, `pgboss`: older classes have the tables of pg-boss 10 there, which later versions cannot migrate. */
+const SCHEMA = 'netsplit_queue';
 
 /**
  * The waiting gradings, kept by pg-boss: a queue for each round, with ids of gradings. Each call is part of the given
@@ -22,9 +24,12 @@ export class JobQueue {
 
   /** @param retryDelayS delay before a failed job is tried again */
   static async open(database: Database, retryDelayS: number): Promise<JobQueue> {
-    const { default: Boss } = await import('pg-boss');
+    const { PgBoss: Boss } = await import('pg-boss');
     const boss = new Boss({
       db: bossOn(database),
+      schema: SCHEMA,
+      backend: database.kind === 'embedded' ? 'pglite' : 'postgres',
+      registerInstance: false,
       // No background timers: heartbeats find lost jobs, and finished jobs are kept.
       supervise: false,
       schedule: false,
@@ -42,6 +47,7 @@ export class JobQueue {
     this.#queues.add(name);
   }
 
+  /** Does nothing if the queue has or had this job. */
   async add(sql: Sql, round: KeptRound, id: string, isFirst: boolean): Promise<void> {
     // A person waits for a regrade, so it goes first.
     await this.#insert(sql, round, id, isFirst ? 0 : 1);
@@ -55,17 +61,17 @@ export class JobQueue {
 
   async #insert(sql: Sql, round: KeptRound, id: string, priority: number): Promise<void> {
     await this.#boss.insert(
+      nameOf(round),
       [
         {
           id,
-          name: nameOf(round),
           data: {},
           // We count the attempts ourselves, so the queue must never drop a job.
           retryLimit: 1000,
           // Other jobs go first; the cause may be gone by then.
           retryDelay: this.#retryDelayS,
           expireInSeconds: EXPIRES_S,
-          keepUntil: new Date(Date.now() + KEPT_MS),
+          retentionSeconds: KEPT_S,
           priority,
         },
       ],
@@ -90,7 +96,7 @@ export class JobQueue {
 
   /** The database stays open. */
   async close(): Promise<void> {
-    await this.#boss.stop({ graceful: false, wait: false });
+    await this.#boss.stop({ graceful: false });
   }
 }
 
@@ -99,11 +105,11 @@ function nameOf({ id }: KeptRound): string {
 }
 
 /** Runs the queue's statements in the given transaction. */
-function bossOn(sql: Sql): PgBoss.Db {
+function bossOn(sql: Sql): Db {
   return {
     executeSql: async (text, values) => {
       if (values !== undefined && values.length > 0) {
-        return { rows: [...(await sql.query(text, values))] };
+        return { rows: [...(await sql.query(text, values as SqlValue[]))] };
       }
       // pg-boss sends its set-up as several statements at once, without values.
       if (/^\s*(select|with)\b/i.test(text)) return { rows: [...(await sql.query(text))] };

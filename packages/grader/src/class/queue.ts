@@ -49,6 +49,7 @@ export class GradingQueue {
   ): Promise<GradingQueue> {
     const { database } = store;
     const jobs = await JobQueue.open(database, retryDelayS);
+    await addMissingJobs(store, jobs);
     return new GradingQueue(store, jobs, await Heartbeat.begin(database));
   }
 
@@ -272,6 +273,21 @@ export class GradingQueue {
     });
     await this.#jobs.complete(sql, job.round, job.grading);
     return true;
+  }
+}
+
+/** Gives each unfinished grading a job. A class of an older version has its jobs in another queue. */
+async function addMissingJobs(store: ClassStore, jobs: JobQueue): Promise<void> {
+  const { database } = store;
+  for (const round of await store.rounds()) {
+    const unfinished = await database.query(
+      'select id, number from netsplit.grading where round = $1 and finished_at is null',
+      [round.id],
+    );
+    if (unfinished.length > 0) await jobs.prepare(round);
+    for (const { id, number } of unfinished) {
+      await jobs.add(database, round, String(id), number === 0);
+    }
   }
 }
 

@@ -161,10 +161,14 @@ const MIGRATIONS: readonly string[] = [
     primary key (round, path)
   );
   `,
+  `
+  -- The queue has moved to this schema. An older version would wait for jobs in its own: this migration makes it refuse the class.
+  create schema if not exists netsplit_queue;
+  `,
 ];
 
-/** Runs the missing migrations. Other processes wait meanwhile. */
-export async function migrate(database: Database): Promise<void> {
+/** Runs the missing ones of the first `count` migrations. Other processes wait meanwhile. */
+export async function migrate(database: Database, count = MIGRATIONS.length): Promise<void> {
   await database.transaction(async (sql) => {
     await sql.query('select pg_advisory_xact_lock($1)', [MIGRATING]);
     await sql.script(`
@@ -176,7 +180,7 @@ export async function migrate(database: Database): Promise<void> {
     );
     const done = Number(row?.['done']);
     if (done > MIGRATIONS.length) throw new NewerDatabase();
-    for (const [at, script] of MIGRATIONS.entries()) {
+    for (const [at, script] of MIGRATIONS.slice(0, count).entries()) {
       if (at < done) continue;
       await sql.script(script);
       await sql.query('insert into netsplit.migration (number) values ($1)', [at + 1]);

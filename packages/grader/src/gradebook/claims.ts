@@ -4,7 +4,7 @@ import type { HandIn } from '../class/records.ts';
 import { formerNamesakes } from './former-lines.ts';
 import { linesOfStudentSearch, studentsOfLineSearch } from './id-change.ts';
 import type { Student } from './roster.ts';
-import { groupedBy, isSamePerson, nameOf } from './same-person.ts';
+import { isSamePerson, nameOf } from './same-person.ts';
 import { alone, keyOf, StudentIndex } from './student-index.ts';
 
 /** The other students to whom the hand-ins of one student may belong. */
@@ -40,7 +40,7 @@ export function claimsTo(
     (one) => hasLeft && nameOf(one) === nameOf(student) && !hasOtherAccount(one),
   );
   const studentsOf = studentsOfLineSearch([...others, student], seen);
-  const linesById = groupedBy([...seen, ...others, student], ({ id }) => keyOf(id));
+  const linesById = Map.groupBy([...seen, ...others, student], ({ id }) => keyOf(id));
   const earlierLinesOf = linesOfStudentSearch([...others, student], seen);
   const linesOf = (one: Student): readonly Student[] => [...earlierLinesOf(one), one];
   const groups = new Set(linesOf(student).flatMap(({ group }) => (group ? keyOf(group) : [])));

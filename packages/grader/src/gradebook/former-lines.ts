@@ -2,14 +2,7 @@
 
 import { studentsOfLineSearch } from './id-change.ts';
 import type { Student } from './roster.ts';
-import {
-  groupedBy,
-  hasOtherEmail,
-  hasOtherNumbers,
-  isGiven,
-  nameOf,
-  PersonIndex,
-} from './same-person.ts';
+import { hasOtherEmail, hasOtherNumbers, isGiven, nameOf, PersonIndex } from './same-person.ts';
 import { keyOf } from './student-index.ts';
 
 /**
@@ -22,7 +15,7 @@ export function formerStudents(
   roster: readonly Student[],
 ): readonly Student[] {
   const studentsOf = studentsOfLineSearch(roster, seen);
-  const [ids, byName] = [new Set(roster.map(({ id }) => keyOf(id))), groupedBy(roster, nameOf)];
+  const [ids, byName] = [new Set(roster.map(({ id }) => keyOf(id))), Map.groupBy(roster, nameOf)];
   const known = new PersonIndex([]);
   const former: Student[] = [];
   for (const line of seen.toReversed()) {

@@ -2,7 +2,6 @@
 
 import type { Student } from './roster.ts';
 import {
-  groupedBy,
   hasOtherEmail,
   hasOtherNumbers,
   keepsIdentifier,
@@ -33,7 +32,7 @@ export function idChangeSearch(
   seen: readonly Student[],
 ): (line: Student, holder: Student) => IdChange | undefined {
   const listed = new PersonIndex(roster);
-  const [byName, seenByName] = [groupedBy(roster, nameOf), groupedBy(seen, nameOf)];
+  const [byName, seenByName] = [Map.groupBy(roster, nameOf), Map.groupBy(seen, nameOf)];
   const namesakesWithOtherId = (holder: Student): readonly Student[] =>
     (seenByName.get(nameOf(holder)) ?? []).filter(({ id }) => keyOf(id) !== keyOf(holder.id));
   return (line, holder) => {

@@ -70,21 +70,6 @@ export function sharesName(one: Student, other: Student): boolean {
     .some((word) => words.has(word));
 }
 
-/** Stands in for `Map.groupBy`, which Node 20 lacks. */
-export function groupedBy(
-  lines: readonly Student[],
-  keyOfLine: (line: Student) => string,
-): ReadonlyMap<string, readonly Student[]> {
-  const groups = new Map<string, Student[]>();
-  for (const line of lines) {
-    const key = keyOfLine(line);
-    const group = groups.get(key);
-    if (group === undefined) groups.set(key, [line]);
-    else group.push(line);
-  }
-  return groups;
-}
-
 /** Finds the lines about a person without a look at all others. */
 export class PersonIndex {
   readonly #byIdentifier = new Map<string, Student[]>();

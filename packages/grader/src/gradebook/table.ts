@@ -88,13 +88,11 @@ function withoutWrapping(text: string): string {
 
 /** Normalizes a cell: composed accents, no invisible characters. */
 function cellOf(cell: string): string {
-  return (
-    stripVTControlCharacters(cell.normalize('NFC'))
-      .replaceAll(/\s+/g, ' ')
-      // NUL padding, marks of text direction, and zero-width characters.
-      .replaceAll(/\p{Cc}|[\u200b\u200e\u200f\u202a-\u202e\u2060\ufeff]/gu, '')
-      .trim()
-  );
+  return stripVTControlCharacters(cell.normalize('NFC'))
+    .replaceAll(/\s+/g, ' ')
+    // NUL padding, marks of text direction, and zero-width characters.
+    .replaceAll(/\p{Cc}|[\u200b\u200e\u200f\u202a-\u202e\u2060\ufeff]/gu, '')
+    .trim();
 }
 
 /** Normalizes letter case, underscores, spaces and accents of a title. */

@@ -1,15 +1,14 @@
 import { openPromise } from 'yauzl';
-import { Parser, type ReadEntry } from 'tar';
+import type { EntryData } from 'tar';
 import { createReadStream } from 'node:fs';
 import { open } from 'node:fs/promises';
 import { basename } from 'node:path';
-import { pipeline } from 'node:stream/promises';
-import { createGunzip } from 'node:zlib';
 import type { EntryInfo } from './entry.ts';
 import { kindOf } from './kinds.ts';
 import { INTAKE_LIMITS } from './limits.ts';
 import type { Piece } from './piece.ts';
 import { IntakeRefused, shownName } from './refusal.ts';
+import { readTarEntries } from './tar-entries.ts';
 import { entryInfo, nameOf } from './zip.ts';
 
 /** An opened archive of a class, to be read like a folder. */
@@ -39,7 +38,7 @@ export async function openDownload(path: string): Promise<Download> {
     const what = kind.what ?? 'neither a zip nor a tar archive';
     throw new IntakeRefused('not-an-archive', `${shownName(basename(path))} is ${what}.`);
   }
-  return openTar(path, kind.is === 'gzip');
+  return openTar(path);
 }
 
 async function openZip(path: string): Promise<Download> {
@@ -73,50 +72,34 @@ async function openZip(path: string): Promise<Download> {
   }
 }
 
-async function openTar(path: string, isGzipped: boolean): Promise<Download> {
+async function openTar(path: string): Promise<Download> {
   const root = new ArchiveFolder(path, basename(path));
-  let bytes = 0;
-  const take = (entry: ReadEntry): void => {
-    const chunks: Buffer[] = [];
-    entry.on('data', (chunk: Buffer) => {
-      bytes += chunk.length;
-      if (bytes <= MOST_TAR_BYTES) chunks.push(chunk);
-    });
-    const kind =
-      entry.type === 'Directory'
-        ? 'folder'
-        : entry.type === 'File' || entry.type === 'OldFile'
-          ? 'file'
-          : 'link';
-    root.add({ name: entry.path, kind, bytes: entry.size }, () => chunks);
-  };
-  const parser = new Parser({ strict: true, onReadEntry: take });
-  try {
-    const ended = new Promise<void>((resolve, reject) => {
-      parser.on('end', () => resolve());
-      parser.on('error', reject);
-    });
-    const write = async (source: AsyncIterable<Buffer>): Promise<void> => {
-      for await (const chunk of source) {
-        parser.write(chunk);
-        if (bytes > MOST_TAR_BYTES) break;
-      }
-      parser.end();
-    };
-    if (isGzipped) await pipeline(createReadStream(path), createGunzip(), write);
-    else await pipeline(createReadStream(path), write);
-    if (bytes <= MOST_TAR_BYTES) await ended;
-  } catch {
-    if (bytes <= MOST_TAR_BYTES) throw damagedArchive(path);
-  }
-  if (bytes > MOST_TAR_BYTES) {
+  const unpacked = (bytes: number): void => {
+    if (bytes <= MOST_TAR_BYTES) return;
     throw new IntakeRefused(
       'too-large',
       `${shownName(basename(path))} has more than ${MOST_TAR_BYTES / 1024 / 1024} MiB: unpack it and give the folder instead.`,
     );
+  };
+  let keptBytes = 0;
+  const take = ({ type, path: name, size }: EntryData): Uint8Array[] => {
+    unpacked((keptBytes += size));
+    const chunks: Uint8Array[] = [];
+    const kind =
+      type === 'Directory' ? 'folder' : type === 'File' || type === 'OldFile' ? 'file' : 'link';
+    root.add({ name, kind, bytes: size }, () => chunks.map(asBuffer));
+    return chunks;
+  };
+  try {
+    await readTarEntries(createReadStream(path), { take, unpacked });
+  } catch (error) {
+    throw error instanceof IntakeRefused ? error : damagedArchive(path);
   }
   return { piece: root, close: () => {} };
 }
+
+const asBuffer = ({ buffer, byteOffset, length }: Uint8Array): Buffer =>
+  Buffer.from(buffer, byteOffset, length);
 
 function damagedArchive(path: string): IntakeRefused {
   return new IntakeRefused(

@@ -117,7 +117,7 @@ async function unpack(name: string, content: Buffer, limits: IntakeLimits): Prom
       return readZip(content, limits);
     case 'gzip':
     case 'tar':
-      return readTar(content, { isGzipped: kind.is === 'gzip' }, limits);
+      return readTar(content, limits);
     case 'other':
       throw new IntakeRefused(
         'not-an-archive',

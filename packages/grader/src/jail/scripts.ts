@@ -28,8 +28,8 @@ async function bundleAll(): Promise<JailScripts> {
     `../value/codec${extname(import.meta.url)}`,
   );
   const common = { bundle: true, write: false, charset: 'utf8', logLevel: 'silent' } as const;
-  const tsconfigRaw = { compilerOptions: { target: 'ES2023', useDefineForClassFields: true } };
-  const program = { platform: 'node', format: 'cjs', target: 'node20' } as const;
+  const tsconfigRaw = { compilerOptions: { target: 'ES2025', useDefineForClassFields: true } };
+  const program = { platform: 'node', format: 'cjs', target: 'node26' } as const;
   const [child, inside, warden] = await Promise.all([
     build({
       ...common,
@@ -44,7 +44,7 @@ async function bundleAll(): Promise<JailScripts> {
       tsconfigRaw,
       entryPoints: [fileURLToPath(new URL('inside/realm.ts', import.meta.url))],
       format: 'iife',
-      target: 'es2023',
+      target: 'es2025',
       globalName: 'bundle',
       banner: { js: "(() => { 'use strict';" },
       footer: { js: 'return bundle; })' },

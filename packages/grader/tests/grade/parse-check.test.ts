@@ -123,9 +123,14 @@ describe('parsing in a separate process', () => {
     expect(await read('this is no TypeScript', PATIENCE_MS)).toBe('read');
   });
 
-  test('ends when the parser crashes', async () => {
+  test('ends when the stack of the parser overflows', async () => {
     const code = `export const a = ${nested('`${', '}`', 50_000)};`;
-    expect(await read(code, PATIENCE_MS)).toBe('died');
+    expect(await read(code, PATIENCE_MS)).not.toBe('endless');
+  });
+
+  test('ends when the process crashes', async () => {
+    writeFileSync(join(home, 'contract.ts'), "process.kill(process.pid, 'SIGKILL');");
+    expect(await read('export {};', PATIENCE_MS)).toBe('died');
   });
 
   // The parser would never end by itself, so only the limit can end it.

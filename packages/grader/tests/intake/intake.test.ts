@@ -11,6 +11,7 @@ import {
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { openDownload } from '../../src/intake/download.ts';
 import { INTAKE_LIMITS } from '../../src/intake/limits.ts';
 import { IntakeRefused, type RefusalCode, takeIn } from '../../src/index.ts';
 import { StudentsDesk } from './handing-in.ts';
@@ -124,6 +125,22 @@ describe('what students hand in', () => {
     await takeIn(zip, 'raft');
     expect(readdirSync(desk.folder)).toEqual(before);
   });
+});
+
+test.for<[string, (packed: Buffer) => Buffer]>([
+  ['compressed twice', (packed) => gzipSync(packed)],
+  ['padded with zeros', (packed) => Buffer.concat([packed, Buffer.alloc(100_000)])],
+])('a tar that is %s opens as a hand-in and as a download', async ([, changed]) => {
+  const tar = desk.tarGz(desk.write(SOLUTION), '.');
+  writeFileSync(tar, changed(readFileSync(tar)));
+  expect(await pathsOf(tar)).toEqual(['index.ts', 'server.ts']);
+  await expect(openDownload(tar)).resolves.toBeDefined();
+});
+
+test('a download that is an empty tar is refused', async () => {
+  const tar = desk.tarGz(desk.write(SOLUTION), '.');
+  writeFileSync(tar, gzipSync(Buffer.alloc(10_240)));
+  await expect(openDownload(tar)).rejects.toMatchObject({ code: 'damaged' });
 });
 
 describe('a hand-in is refused with a reason:', () => {

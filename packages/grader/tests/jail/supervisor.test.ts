@@ -28,7 +28,7 @@ describe.skipIf(!canJail)('a jail that is still starting ends', () => {
   ])('%s', async (_when, end) => {
     const { toChild, fromChild } = makePipes();
     const program = join(import.meta.dirname, 'starting-jail.ts');
-    const grader = spawn(process.execPath, ['--import', 'tsx', program], {
+    const grader = spawn(process.execPath, [program], {
       detached: true,
       stdio: ['pipe', 'pipe', 'inherit', toChild.read],
     });

@@ -26,15 +26,13 @@ function asRecorded(sentence: string): string {
 }
 
 function blanked(sentence: string): string {
-  return (
-    sentence
-      .replace(/'[^']*'|"[^"]*"/g, '"')
-      .replace(/\{[^{}]*\}|\[[^[\]]*\]/g, '{}')
-      // Names of nodes, clients and requests: one to three letters and a number.
-      .replace(/\b[A-Za-z]{1,3}\d+(-\d+)?\b/g, '@')
-      .replace(/-?\d+(\.\d+)?/g, '#')
-      .replace(/\(#, @\)/g, '@')
-      // Lists of any length.
-      .replace(/([@#"])(,? (and |then )?\1)+/g, '$1')
-  );
+  return sentence
+    .replace(/'[^']*'|"[^"]*"/g, '"')
+    .replace(/\{[^{}]*\}|\[[^[\]]*\]/g, '{}')
+    // Names of nodes, clients and requests: one to three letters and a number.
+    .replace(/\b[A-Za-z]{1,3}\d+(-\d+)?\b/g, '@')
+    .replace(/-?\d+(\.\d+)?/g, '#')
+    .replace(/\(#, @\)/g, '@')
+    // Lists of any length.
+    .replace(/([@#"])(,? (and |then )?\1)+/g, '$1');
 }

@@ -117,6 +117,7 @@ function holds(exported: unknown, test: LabTest, depth = 3): boolean {
 
 const WITHOUT_COMMENTS = {
   format: 'esm',
+  // Another target may change the hashes that labs have recorded.
   target: 'es2023',
   minifyWhitespace: true,
   legalComments: 'none',

@@ -209,9 +209,7 @@ function ownFile(): string {
 /** The command that starts the program. */
 function ownCommand(): string {
   const file = ownFile();
-  // Node.js 22.18 and later run TypeScript by themselves, but resolve fewer imports than tsx.
-  const { typescript } = process.features as { readonly typescript?: unknown };
+  // Node.js runs TypeScript by itself, but resolves fewer imports than tsx.
   const isOfTsx = process.execArgv.some((word) => /(^|[=\\/])tsx([\\/]|$)/.test(word));
-  const isBare = !isOfTsx && (Boolean(typescript) || !/\.[cm]?tsx?$/.test(file));
-  return `${isBare ? 'node' : 'npx tsx'} ${shownPath(relative(process.cwd(), file))}`;
+  return `${isOfTsx ? 'npx tsx' : 'node'} ${shownPath(relative(process.cwd(), file))}`;
 }

@@ -44,10 +44,10 @@ const OPTIONS = {
   bundle: true,
   write: false,
   format: 'iife',
-  target: 'es2023',
+  target: 'es2025',
   charset: 'utf8',
   logLevel: 'silent',
-  tsconfigRaw: { compilerOptions: { target: 'ES2023', useDefineForClassFields: true } },
+  tsconfigRaw: { compilerOptions: { target: 'ES2025', useDefineForClassFields: true } },
 } as const satisfies BuildOptions;
 
 /**

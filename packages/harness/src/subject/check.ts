@@ -76,7 +76,7 @@ async function checkCompiled(file: SourceFile, folders: SourceFolders): Promise<
   try {
     const { code } = await transform(file.text, {
       loader: 'ts',
-      target: 'es2023',
+      target: 'es2025',
       logLevel: 'silent',
       define: { require: GLOBAL_REQUIRE },
     });

@@ -149,8 +149,16 @@ export function configFor(labDir: string, source: string): CompilerConfig {
 const typesOf = (path: string): string => path.replace(/\.js$/, '.d.ts');
 
 const OPTIONS = {
-  target: 'ES2023',
-  lib: ['ES2023'],
+  target: 'ES2025',
+  // Node.js 26 has these parts of ES2026.
+  lib: [
+    'ES2025',
+    'ES2026.Collection',
+    'ES2026.Error',
+    'ES2026.Iterator',
+    'ES2026.JSON',
+    'ES2026.TypedArrays',
+  ],
   types: ['node'],
   module: 'NodeNext',
   moduleResolution: 'NodeNext',
@@ -197,11 +205,11 @@ function readOutput(output: string, labDir: string, source: string): TypeCheck {
   return { kind: 'checked', problems };
 }
 
-/** The compiler advises a newer library. Code with it may pass on this machine, and fail in a grader with Node.js 20. */
+/** The compiler advises a newer library. Code with it may pass on this machine, and fail in a grader with Node.js 26. */
 function withoutLibraryAdvice(message: string): string {
   return message.replace(
-    /Do you need to change your target library\? Try changing the 'lib' compiler option to 'es(next|202[4-9]|20[3-9]\d)'.*/,
-    'Node.js 20 lacks it, and your code may be graded there: write it another way.',
+    /Do you need to change your target library\? Try changing the 'lib' compiler option to 'es(next|202[6-9]|20[3-9]\d)'.*/,
+    'Node.js 26 lacks it, and your code may be graded there: write it another way.',
   );
 }
 

@@ -60,6 +60,15 @@ test.each([
     [1024, 0.01, 1, -3.375],
   ],
   ['', '', 'Math.min(Math.pow(2, 5000), 9)', 9],
+  ['', '', '[...new Set([1, 2]).intersection(new Set([2]))]', [2]],
+  ['', '', 'Iterator.concat([1], [2]).map((n) => 2 * n).toArray()', [2, 4]],
+  ['', '', "Object.groupBy([1, 2], (n) => (n > 1 ? 'b' : 'a'))", { a: [1], b: [2] }],
+  [
+    '',
+    'votes = new Map<number, string[]>();',
+    "(this.votes.getOrInsert(1, []).push('s1'), [...this.votes])",
+    [[1, ['s1']]],
+  ],
   ['', '', "['z', 'B', 'ä'].sort((a, b) => a.localeCompare(b, 'sv'))", ['ä', 'B', 'z']],
   ['', '', "'s9'.localeCompare('s10', undefined, { numeric: true })", -1],
   [
@@ -108,14 +117,18 @@ test('a long name with many lists does not inflate the bundle', async () => {
   expect((await load(serverWith('', lists))).bundle.code.length).toBeLessThan(200_000);
 });
 
-test('the type check does not advise a library that Node.js 20 lacks', async () => {
+test('the type check knows the methods of Node.js 26, and advises no library beyond them', async () => {
   const options = join(import.meta.dirname, '../../../../labs/raft/tsconfig.json');
   const labDir = await labFolder({
     'package.json': '{ "type": "module" }',
     'tsconfig.json': JSON.stringify({ extends: options }),
-    'src/index.ts': 'export const both = (one: Set<1>) => one.union(one);',
+    'src/index.ts': `export const both = (one: Set<1>) => one.union(one).values().toArray();
+      export const known = (map: Map<1, 2>) => map.getOrInsert(1, 2);
+      export const sum = () => Math.sumPrecise([1]);`,
   });
-  expect(JSON.stringify(await typeCheck(labDir, 'src'))).toContain('Node.js 20 lacks it');
+  expect(await typeCheck(labDir, 'src')).toMatchObject({
+    problems: [{ line: 3, message: expect.stringContaining('Node.js 26 lacks it') }],
+  });
 });
 
 test('the options of a lab let the type check accept an enum', async () => {

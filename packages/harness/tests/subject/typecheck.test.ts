@@ -60,7 +60,7 @@ test('uses the lab’s own options', async () => {
       compilerOptions: {
         noUnusedLocals: true,
         module: 'NodeNext',
-        target: 'ES2023',
+        target: 'ES2025',
         skipLibCheck: true,
         allowImportingTsExtensions: true,
       },

@@ -68,7 +68,7 @@ function withCommand(plan: string, words: string): string {
 const SETTINGS = `${JSON.stringify(
   {
     compilerOptions: {
-      target: 'ES2023',
+      target: 'ES2025',
       module: 'NodeNext',
       strict: true,
       noEmit: true,

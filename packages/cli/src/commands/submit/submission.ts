@@ -1,16 +1,13 @@
 import { createHash } from 'node:crypto';
 import {
   lstatSync,
-  mkdtempSync,
   readdirSync,
   readFileSync,
   rmSync,
   statSync,
-  writeFileSync,
   mkdirSync,
   renameSync,
 } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import type { HandoutMarker, Lab } from '@netsplit/course';
 import { testsHash } from '@netsplit/harness/tests-hash';
@@ -87,39 +84,21 @@ export async function pack(
       sha256: sha256(content),
     })),
   };
-  const stage = mkdtempSync(join(tmpdir(), 'netsplit-submit-'));
+  const { create, WriteEntry } = await import('tar');
+  const entries = [
+    { path: 'submission.json', content: `${JSON.stringify(manifest, undefined, 2)}\n` },
+    ...files,
+  ].map(({ path, content }) => new WriteEntry({ path, mode: 0o644 }, content));
+  mkdirSync(dirname(archive), { recursive: true });
+  const temporary = join(dirname(archive), `.${basename(archive)}.${process.pid}`);
   try {
-    writeFileSync(join(stage, 'submission.json'), `${JSON.stringify(manifest, undefined, 2)}\n`);
-    for (const { path, content } of files) {
-      mkdirSync(dirname(join(stage, path)), { recursive: true });
-      writeFileSync(join(stage, path), content);
-    }
-    const { create } = await import('tar');
-    mkdirSync(dirname(archive), { recursive: true });
-    const temporary = join(dirname(archive), `.${basename(archive)}.${process.pid}`);
-    try {
-      await create(
-        {
-          file: temporary,
-          cwd: stage,
-          gzip: { level: 9 },
-          // Leaves out the owner, modes and times of this machine.
-          portable: true,
-          noMtime: true,
-          onWriteEntry: (entry) => {
-            if (entry.stat) entry.stat.mode = 0o100644;
-          },
-        },
-        ['submission.json', ...files.map(({ path }) => path)],
-      );
-      const content = readFileSync(temporary);
-      renameSync(temporary, archive);
-      return { archive, sha256: sha256(content), bytes: content.length, manifest };
-    } finally {
-      rmSync(temporary, { force: true });
-    }
+    // Leaves out the owner and the times of this machine.
+    await create({ file: temporary, gzip: { level: 9 }, portable: true, noMtime: true }, entries);
+    const content = readFileSync(temporary);
+    renameSync(temporary, archive);
+    return { archive, sha256: sha256(content), bytes: content.length, manifest };
   } finally {
-    rmSync(stage, { recursive: true, force: true });
+    rmSync(temporary, { force: true });
   }
 }
 

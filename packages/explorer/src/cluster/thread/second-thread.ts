@@ -115,7 +115,7 @@ export class SecondThread implements LookAhead {
 }
 
 function start(workerData: ThreadData): Worker {
-  const worker = new Worker(new URL('start.mjs', import.meta.url), {
+  const worker = new Worker(new URL('./expand-batches.ts', import.meta.url), {
     workerData,
     transferList: [workerData.port],
     execArgv: [],
