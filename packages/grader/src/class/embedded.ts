@@ -6,6 +6,10 @@ import type { PGlite, Transaction } from '@electric-sql/pglite';
 import { copyEmptyDatabase, keepEmptyDatabase } from './empty-database.ts';
 import { type Database, type Sql, sqlFrom, type SqlRow } from './sql.ts';
 import { sync, syncAll } from './sync.ts';
+import { copyOlderClass, needsUpgrade } from './upgrade-embedded.ts';
+
+/** The ending of an older database's folder, while its copy takes its place. */
+const REPLACED = '.replaced-by-upgrade';
 
 /** The functions of PGlite's file system that we replace; it has no types of its own. */
 interface FileSystemModule {
@@ -39,21 +43,56 @@ export async function openEmbedded(
   folder: string,
   { onSync }: EmbeddedOptions = {},
 ): Promise<Database> {
-  if (!existsSync(folder)) {
+  const replaced = `${folder}${REPLACED}`;
+  // A process has died between the two renames of an upgrade.
+  if (!existsSync(folder) && existsSync(replaced)) renameSync(replaced, folder);
+  if (!existsSync(folder) || needsUpgrade(folder)) {
     // A database that was only half made, because its process died, is made again.
     const unfinished = `${folder}.new`;
-    rmSync(unfinished, { recursive: true, force: true });
-    if (!copyEmptyDatabase(unfinished)) {
-      mkdirSync(unfinished, { recursive: true });
-      const fresh = await start(unfinished, onSync);
-      await fresh.close();
-      keepEmptyDatabase(unfinished);
-    }
+    await createEmpty(unfinished, onSync);
+    const isUpgrade = existsSync(folder);
+    if (isUpgrade) await fillFromOlder(unfinished, folder, onSync);
     syncAll(unfinished);
+    if (isUpgrade) {
+      rmSync(replaced, { recursive: true, force: true });
+      renameSync(folder, replaced);
+    }
     renameSync(unfinished, folder);
     sync(dirname(folder));
   }
+  // The older files must not stay: they would keep the data of students who are deleted later.
+  rmSync(replaced, { recursive: true, force: true });
+  return databaseOn(await start(folder, onSync));
+}
+
+/** Whether {@link openEmbedded} would find a database, and not create one. */
+export function hasEmbedded(folder: string): boolean {
+  return existsSync(folder) || existsSync(`${folder}${REPLACED}`);
+}
+
+async function createEmpty(folder: string, onSync: EmbeddedOptions['onSync']): Promise<void> {
+  rmSync(folder, { recursive: true, force: true });
+  if (copyEmptyDatabase(folder)) return;
+  mkdirSync(folder, { recursive: true });
+  const fresh = await start(folder, onSync);
+  await fresh.close();
+  keepEmptyDatabase(folder);
+}
+
+async function fillFromOlder(
+  folder: string,
+  older: string,
+  onSync: EmbeddedOptions['onSync'],
+): Promise<void> {
   const engine = await start(folder, onSync);
+  try {
+    await copyOlderClass(older, engine, databaseOn(engine));
+  } finally {
+    await engine.close();
+  }
+}
+
+function databaseOn(engine: PGlite): Database {
   return {
     kind: 'embedded',
     ...sqlOn(engine),

@@ -1,7 +1,6 @@
-import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { withoutPassword } from './address.ts';
-import { openEmbedded } from './embedded.ts';
+import { hasEmbedded, openEmbedded } from './embedded.ts';
 import { lockFolder } from './lock.ts';
 import { type Database, openServer } from './sql.ts';
 import { ClassStore } from './store.ts';
@@ -34,7 +33,7 @@ export async function openClass(
 ): Promise<ClassStore> {
   if ('url' in place) return openOnServer(place.url, mustExist);
   const folder = join(place.out, 'database');
-  if (mustExist && !existsSync(folder)) throw new NoClass(`No class is kept in ${place.out}.`);
+  if (mustExist && !hasEmbedded(folder)) throw new NoClass(`No class is kept in ${place.out}.`);
   const unlock = await lockFolder(place.out);
   try {
     return await ClassStore.open(withUnlockOnClose(await openEmbedded(folder), unlock));

@@ -1,16 +1,40 @@
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
-import { checkAudit, ClassStore, GradingQueue, openEmbedded } from '@netsplit/grader';
+import { PGlite } from 'pglite-18';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { checkAudit, GradingQueue, openClass } from '@netsplit/grader';
 import { attribute } from '../../src/gradebook/attribution.ts';
 
-test('a class of the first release opens completely and can continue', async () => {
-  const folder = mkdtempSync(join(tmpdir(), 'netsplit-first-release-'));
-  const database = await openEmbedded(join(folder, 'database'));
+const root = mkdtempSync(join(tmpdir(), 'netsplit-first-release-'));
+const RELEASED = join(root, 'released');
+
+// The first release wrote its files with PostgreSQL 18. This class has a regrade that nobody has begun.
+beforeAll(async () => {
+  const engine = await PGlite.create(RELEASED);
+  await engine.exec(readFileSync(join(import.meta.dirname, 'first-release.sql'), 'utf8'));
+  await engine.exec(`insert into netsplit.grading (id, round, submission, number)
+    select gen_random_uuid(), round, submission, 1 from netsplit.grading`);
+  await engine.close();
+});
+
+afterAll(() => rmSync(root, { recursive: true, force: true }));
+
+test.each([
+  ['as it was left', ['database']],
+  ['after an upgrade that died while it copied', ['database', 'database.new']],
+  [
+    'after an upgrade that died between its renames',
+    ['database.replaced-by-upgrade', 'database.new'],
+  ],
+])('a class of the first release opens completely and can continue, %s', async (name, folders) => {
+  const out = join(root, name);
+  mkdirSync(out);
+  for (const folder of folders) cpSync(RELEASED, join(out, folder), { recursive: true });
+  const store = await openClass({ out }, { mustExist: true });
+  const { database } = store;
   try {
-    await database.script(readFileSync(join(import.meta.dirname, 'first-release.sql'), 'utf8'));
-    const store = await ClassStore.open(database);
+    expect(readdirSync(out).filter((file) => file.startsWith('database'))).toEqual(['database']);
     const round = await store.round('first');
     if (round === undefined) throw new Error('the round is gone');
     const handIns = await store.handIns(round);
@@ -36,11 +60,14 @@ test('a class of the first release opens completely and can continue', async () 
     await store.leaveOut(round, [{ path: 'notes.txt', why: 'it is no archive' }]);
     expect(await store.leftOut(round)).toHaveLength(1);
     const queue = await GradingQueue.open(store);
-    expect(await queue.askAgain(round, verdicts[0]?.submission ?? '')).toBe(true);
     expect(await queue.take(round)).toMatchObject({ number: 1 });
+    expect(await queue.askAgain(round, verdicts[0]?.submission ?? '')).toBe(true);
+    expect(await queue.take(round)).toMatchObject({ number: 2 });
+    expect(await queue.take(round)).toBeUndefined();
+    expect((await checkAudit(database)).problems).toEqual([]);
+    await expect(database.query('delete from netsplit.verdict')).rejects.toThrow('only added to');
     await queue.close();
   } finally {
     await database.close();
-    rmSync(folder, { recursive: true, force: true });
   }
 });
