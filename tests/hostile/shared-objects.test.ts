@@ -38,7 +38,11 @@ function changeable(node: any): string[] {
     ofStack,
     outerArray: outerObject.keys({}).constructor,
     outerGlobal: thrownBy(() => { throw Object.create(outerObject.constructor('return this')()); }),
-    iteratorHelper: Object.getPrototypeOf(([].values() as any).drop?.(0) ?? {}),
+    iteratorHelper: Object.getPrototypeOf([].values().drop(0)),
+    overridable: {}.toString,
+    stackSetter: Object.getOwnPropertyDescriptor(new Error(), 'stack')!.set,
+    outerOverridable: outerObject.prototype.toString,
+    outerIterator: outerObject.keys({}).values().constructor,
     outerString: outerObject('').constructor,
   };
   return Object.entries(found).flatMap(([name, one]) => (Object.isFrozen(one) ? [] : [name]));

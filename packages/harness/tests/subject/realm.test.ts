@@ -42,6 +42,9 @@ describe('what differs from run to run', () => {
     ["(0, eval)('1')", 'code cannot be made from a string'],
     ["(() => {}).constructor('return 1')()", 'Code generation from strings disallowed'],
     ['new (globalThis.Intl.Collator)()', "the machine's language"],
+    ["globalThis['Temp' + 'oral'].Now.instant()", 'this.now()'],
+    ['new Date(0).toTemporalInstant()', 'this.now()'],
+    ['const { fromAsync } = Array; fromAsync([])', 'nothing can be awaited'],
     ['new WebAssembly.Memory({})', 'and nothing else'],
   ])('%s says what to use instead', async (source, advice) => {
     expect(await saidBy(source)).toContain(advice);
@@ -84,6 +87,10 @@ describe('what nodes could share', () => {
     'Object.getPrototypeOf((async () => {})()).mark = 1',
     'Object.getOwnPropertyDescriptor(Map.prototype, "size").get.mark = 1',
     'Symbol.mark = 1',
+    '({}).toString.mark = 1',
+    'new Error().toString.mark = 1',
+    'Object.getOwnPropertyDescriptor(new Error(), "stack").set.mark = 1',
+    '[].values().constructor.mark = 1',
     'Object.prototype.toString = 1',
     'Error.prototype.name = 1',
     'Error.prepareStackTrace = () => 1',
@@ -111,6 +118,44 @@ describe('what nodes could share', () => {
       };
       look(globalThis, 'globalThis');
       seen.size > 500 ? names.join() : 'only ' + seen.size;
+    `);
+    expect(unfrozen).toBe('');
+  });
+
+  test('no built-in function returns a shared object that can be changed', async () => {
+    const run = await realm();
+    const unfrozen = run(`
+      const reach = (roots, known) => {
+        const paths = new Map();
+        for (const [value, path] of roots) {
+          if (Object(value) !== value || paths.has(value) || known.has(value)) continue;
+          paths.set(value, path);
+          roots.push([Object.getPrototypeOf(value), path + '.__proto__']);
+          for (const key of Reflect.ownKeys(value)) {
+            const { value: inner, get, set } = Object.getOwnPropertyDescriptor(value, key);
+            for (const one of [inner, get, set]) roots.push([one, path + '.' + String(key)]);
+          }
+        }
+        return paths;
+      };
+      const builtIns = reach([[globalThis, ''], [[].values().drop(0), 'iterator'], [function* () {}, 'generator']], new Set());
+      const samples = [
+        () => undefined, () => 1, () => 'a', () => [1], () => ({}), () => () => 1, () => /a/g, () => new Map(), () => new Set(),
+        () => new Date(0), () => new Error(), () => new Uint8Array(1), () => [1].values(), () => ({ next: () => ({ done: true }) }),
+      ];
+      const names = new Set();
+      for (const [builtIn, path] of builtIns) {
+        if (typeof builtIn !== 'function') continue;
+        for (const self of samples) for (const given of samples) {
+          const result = () => {
+            try { return builtIn.call(self(), given()); } catch (error) { return error; }
+          };
+          const [one, other] = [1, 2].map(() => reach([[result(), path + '()']], builtIns));
+          const [, shared] = one.entries().find(([value]) => other.has(value) && !Object.isFrozen(value)) ?? [];
+          if (shared !== undefined) names.add(shared);
+        }
+      }
+      builtIns.size > 500 ? [...names].slice(0, 20).join() : 'only ' + builtIns.size;
     `);
     expect(unfrozen).toBe('');
   });

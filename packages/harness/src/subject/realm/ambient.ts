@@ -4,6 +4,8 @@
 const WAIT = 'a node cannot wait: use this.setTimer(name, delayMs), and go on in onTimer(name)';
 const DRAW = 'it differs from run to run: use this.random';
 const CLOCK = "it is the machine's clock: use this.now(), this node's own";
+const CALENDAR =
+  "it has the machine's clock and time zones: use this.now(), and count in milliseconds";
 const PROMISE =
   'a handler runs to its end at one moment, and nothing can be awaited: send a message or set a ' +
   'timer now, and go on in onMessage or onTimer';
@@ -28,6 +30,7 @@ export const MISSING_GLOBALS: Readonly<Record<string, string>> = {
   Promise: PROMISE,
   crypto: DRAW,
   performance: CLOCK,
+  Temporal: CALENDAR,
   fetch: 'a node reaches only other nodes: use this.send(to, message)',
   WebSocket: 'a node reaches only other nodes: use this.send(to, message)',
   process: OUTSIDE,
@@ -39,6 +42,9 @@ export const MISSING_GLOBALS: Readonly<Record<string, string>> = {
   document: OUTSIDE,
   localStorage: 'use this.disk',
   Buffer: 'use a Uint8Array',
+  Float16Array: 'use a Float32Array',
+  DisposableStack: 'use try and finally',
+  AsyncDisposableStack: PROMISE,
   TextEncoder: TEXT,
   TextDecoder: TEXT,
   btoa: TEXT,
@@ -66,6 +72,7 @@ export const MISSING_MEMBERS: Readonly<Record<string, Readonly<Record<string, st
     ),
   },
   Date: { now: CLOCK },
+  Array: { fromAsync: PROMISE },
 };
 
 /** `new Date()` and `Date()`: the present moment. */

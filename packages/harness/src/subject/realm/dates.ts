@@ -1,5 +1,5 @@
 import { advising, replace } from './advice.ts';
-import { DATE_WITHOUT_ARGUMENTS, MISSING_MEMBERS } from './ambient.ts';
+import { DATE_WITHOUT_ARGUMENTS, MISSING_GLOBALS, MISSING_MEMBERS } from './ambient.ts';
 
 const ZONE = "it depends on the machine's time zone";
 /** Texts that mean the same moment in every time zone: a day, or a time with its offset. */
@@ -30,6 +30,8 @@ export function guardDates(): void {
   replace(RealDate.prototype, 'constructor', GuardedDate);
   replace(globalThis, 'Date', GuardedDate);
   guardZone(RealDate.prototype);
+  const toInstant = advising('toTemporalInstant', MISSING_GLOBALS['Temporal'] ?? '');
+  replace(RealDate.prototype, 'toTemporalInstant', toInstant);
 }
 
 function guardZone(prototype: object): void {

@@ -1,9 +1,13 @@
 /** Freezes everything that can be reached from the roots or from syntax. */
 export function freezeEverything(roots: readonly unknown[]): void {
-  allowNamedErrors();
-  allowOverriding(Object.prototype, Object.getOwnPropertyNames(Object.prototype));
+  const behindGetters = [
+    ...allowNamedErrors(),
+    ...allowOverriding(Object.prototype, Object.getOwnPropertyNames(Object.prototype)),
+  ];
+  // All errors have the same getter and setter for their own `stack`.
+  const { get, set } = Object.getOwnPropertyDescriptor(new Error(), 'stack') ?? {};
   const seen = new Set<object>();
-  const waiting: unknown[] = [...roots, ...hiddenIntrinsics()];
+  const waiting: unknown[] = [...roots, ...behindGetters, get, set, ...hiddenIntrinsics()];
   while (waiting.length > 0) {
     const value = waiting.pop();
     if ((typeof value !== 'object' && typeof value !== 'function') || value === null) continue;
@@ -71,24 +75,13 @@ function hiddenIntrinsics(): unknown[] {
     (async function* () {})(),
     // A promise: no global names it here, but an async function still gives one.
     (async () => {})(),
-    ...iteratorHelpers(),
+    [].values().drop(0),
+    Iterator.from({ next: () => ({ done: true, value: undefined }) }),
   ];
   return made.flatMap((value) => [
     Object.getPrototypeOf(value),
     (value as { prototype?: unknown }).prototype,
   ]);
-}
-
-interface HelpedIterator {
-  readonly drop?: (count: number) => object;
-  readonly constructor: { from(source: object): object };
-}
-
-/** The two further kinds of iterator of Node 22 and later. */
-function iteratorHelpers(): object[] {
-  const iterator = [].values() as unknown as HelpedIterator;
-  if (iterator.drop === undefined) return [];
-  return [iterator.drop(0), iterator.constructor.from({ next: () => ({ done: true }) })];
 }
 
 /**
@@ -97,12 +90,16 @@ function iteratorHelpers(): object[] {
  *
  * Not done for all prototypes: an accessor on `Array.prototype.constructor` would disable the engine's fast path for `map`,
  * `filter` and `slice` of every array.
+ *
+ * @returns the values, which only their getters lead to from now on
  */
-function allowOverriding(prototype: object, keys: readonly string[]): void {
+function allowOverriding(prototype: object, keys: readonly string[]): unknown[] {
+  const values: unknown[] = [];
   for (const key of keys) {
     const descriptor = Object.getOwnPropertyDescriptor(prototype, key);
     if (descriptor === undefined || !('value' in descriptor)) continue;
     const inherited: unknown = descriptor.value;
+    values.push(inherited);
     Object.defineProperty(prototype, key, {
       get: () => inherited,
       set(this: object, value: unknown) {
@@ -119,10 +116,11 @@ function allowOverriding(prototype: object, keys: readonly string[]): void {
       configurable: false,
     });
   }
+  return values;
 }
 
 /** Allows the usual way to name errors: `constructor(message) { super(message); this.name = 'NotFound'; }`. */
-function allowNamedErrors(): void {
+function allowNamedErrors(): unknown[] {
   const errors = [
     Error,
     AggregateError,
@@ -133,7 +131,7 @@ function allowNamedErrors(): void {
     TypeError,
     URIError,
   ];
-  for (const errorClass of errors) {
-    allowOverriding(errorClass.prototype, ['name', 'message', 'constructor', 'toString']);
-  }
+  return errors.flatMap(({ prototype }) =>
+    allowOverriding(prototype, ['name', 'message', 'constructor', 'toString']),
+  );
 }

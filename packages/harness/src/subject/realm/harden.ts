@@ -13,7 +13,7 @@ const GLOBALS: ReadonlySet<string> = new Set(
     'Date RegExp Error AggregateError EvalError RangeError ReferenceError SyntaxError TypeError ' +
     'URIError globalThis JSON Math ArrayBuffer Uint8Array Int8Array Uint16Array Int16Array ' +
     'Uint32Array Int32Array Float32Array Float64Array Uint8ClampedArray BigUint64Array ' +
-    'BigInt64Array DataView Map BigInt Set WeakMap WeakSet Proxy Reflect decodeURI ' +
+    'BigInt64Array DataView Map BigInt Set WeakMap WeakSet Iterator Proxy Reflect decodeURI ' +
     'decodeURIComponent encodeURI encodeURIComponent isFinite isNaN'
   ).split(' '),
 );
@@ -38,8 +38,6 @@ export function harden(stackTraceLimit: number, shared: readonly unknown[] = [])
   replace(Math, 'pow', power);
   for (const [name, logarithm] of Object.entries(LOGARITHMS)) replace(Math, name, logarithm);
   compareInEnglish();
-  // `using` needs this symbol, which Node.js 20 lacks here.
-  if (!Object.hasOwn(Symbol, 'dispose')) replace(Symbol, 'dispose', Symbol.for('Symbol.dispose'));
   freezeEverything([globalThis, ...shared]);
 }
 
