@@ -184,6 +184,15 @@ describe('an invalid model', () => {
     expect(message).toContain('changed a state that it was given');
   });
 
+  test('is told to copy a Map that getOrInsert would change', () => {
+    const changing = model<{ votes: Map<number, number> }, string>(
+      [{ votes: new Map() }],
+      ['step'],
+      ({ votes }) => (votes.getOrInsert(1, 1), { votes }),
+    );
+    expect(refusal(() => explore(changing)).message).toContain('call getOrInsert() on a copy');
+  });
+
   test('is reported if it is not deterministic', () => {
     let calls = 0;
     const { message } = refusal(() =>

@@ -1,3 +1,4 @@
+/// <reference lib="esnext.temporal" />
 // A slip in a test of one's own must not let wrong code pass.
 import assert from 'node:assert';
 import type { ClusterState } from '@netsplit/explorer';
@@ -230,6 +231,15 @@ test.each<[string, () => unknown]>([
     `${Own.name} calls ${Own.name === 'Lease' ? 'Date.now' : 'setTimeout'}`,
     () => subjectOf({ store: class extends Own {} as typeof Store }),
   ]),
+  [
+    'Stamped calls Temporal.Now.instant',
+    () =>
+      subjectOf({
+        store: class Stamped extends Store {
+          stamp = (): unknown => Temporal.Now.instant();
+        },
+      }),
+  ],
   ['the clock stands still', () => exploreReporters({ outputs: ['done'] })],
   [
     'returned "a stale read"',

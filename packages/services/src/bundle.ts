@@ -33,6 +33,16 @@ const ENTRY = 'netsplit-entry.js';
 /** The name that holds the replacements of global names. */
 const GIVEN = '$netsplit';
 
+/** Replaces `Array.fromAsync`, whose promises are not those of the simulation. */
+const FROM_ASYNC = `async function $fromAsync(items, map, self) {
+  const isIterable = items[Symbol.asyncIterator] ?? items[Symbol.iterator];
+  const all = [];
+  for await (const item of isIterable ? items : Array.from(items)) {
+    all.push(map === undefined ? item : await map.call(self, item, all.length));
+  }
+  return all;
+}`;
+
 /**
  * Bundles a service, and turns its async functions into generators, whose promises are those of the simulation.
  *
@@ -44,7 +54,7 @@ export async function bundleService(file: string, names: readonly string[]): Pro
   const common = {
     charset: 'utf8',
     logLevel: 'silent',
-    target: 'es2023',
+    target: 'es2025',
     // esbuild never ends if it has to quote a file whose last line ends in a Latin-1 letter.
     sourcesContent: false,
   } as const;
@@ -70,13 +80,15 @@ export async function bundleService(file: string, names: readonly string[]): Pro
     });
     const bundled = outputFiles[0]?.text ?? '';
     const end = bundled.lastIndexOf('//# sourceMappingURL=');
+    const helper = bundled.includes('Array.fromAsync') ? FROM_ASYNC : '';
     const { code, map } = await transform(
       // Wrapped in an async function, because the top level of a module may await.
-      `const $main = async () => { ${bundled.slice(0, end)}};\n${bundled.slice(end)}`,
+      `const $main = async () => { ${bundled.slice(0, end)}};${helper}\n${bundled.slice(end)}`,
       {
         ...common,
         sourcemap: 'external',
         sourcefile: `${path}.bundle.js`,
+        define: { 'Array.fromAsync': '$fromAsync' },
         supported: { 'async-await': false, 'async-generator': false, 'for-await': false },
       },
     );
@@ -103,18 +115,16 @@ function declaresSideEffects(folder: string): boolean {
 
 /** Corrects three places in which esbuild's generators differ from async functions. No line moves, so the source map holds. */
 function corrected(code: string): string {
-  return (
-    code
-      // After a `break`, an `await` in a generator's `finally` would skip the rest of that block.
-      .replace(/(resume\d*\(k\d* === "return")( \? k\d* : "next", (v\d*)\[1\])/, '$1 && $3[1]$2')
-      // Calls of `next` share three variables, so a third call would resume a generator that still waits.
-      .replace(/\((k\d*)(, call\d*, wait\d*, clear\d*)\)( => it\d*\[\1\] = \(x\d*)\)/, '($1)$3$2)')
-      // A `for await` in an outer loop would throw the error of an earlier round again.
-      .replaceAll(
-        /, (more\d*), (temp\d*), (error\d*); \1 = !/g,
-        ', $1 = false, $2, $3 = void 0; $1 = !',
-      )
-  );
+  return code
+    // After a `break`, an `await` in a generator's `finally` would skip the rest of that block.
+    .replace(/(resume\d*\(k\d* === "return")( \? k\d* : "next", (v\d*)\[1\])/, '$1 && $3[1]$2')
+    // Calls of `next` share three variables, so a third call would resume a generator that still waits.
+    .replace(/\((k\d*)(, call\d*, wait\d*, clear\d*)\)( => it\d*\[\1\] = \(x\d*)\)/, '($1)$3$2)')
+    // A `for await` in an outer loop would throw the error of an earlier round again.
+    .replaceAll(
+      /, (more\d*), (temp\d*), (error\d*); \1 = !/g,
+      ', $1 = false, $2, $3 = void 0; $1 = !',
+    );
 }
 
 /** Takes modules of Node.js from the service's world. */

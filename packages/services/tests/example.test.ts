@@ -13,7 +13,7 @@ test.each(['warehouse.ts', 'shop.ts', 'orders.ts'])('the guide shows %s as it is
 });
 
 test('the example finds its bug, and shrinks it to an order and a pause', () => {
-  const program = ['--import', 'tsx', `${SHOP}/orders.ts`];
+  const program = [`${SHOP}/orders.ts`];
   const { stdout: said } = spawnSync(process.execPath, program, { cwd: ROOT, encoding: 'utf8' });
   expect(said).toContain('2 items were taken for 1 orders');
   expect(said).toContain('requests: 1 (');

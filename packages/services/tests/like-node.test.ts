@@ -46,6 +46,19 @@ test.each([
     0,
   ],
   [`return (await promisify(pbkdf2)('a', 'b', 1, 4, 'sha1')).length;`, 4],
+  [`await sleep(50); return Temporal.Now.instant().epochMilliseconds === Date.now();`, true],
+  [`return Temporal.Now.plainDateISO('UTC').add({ days: 1 }).toString();`, '2026-01-02'],
+  [`return (await Array.fromAsync([sleep(5, 1), 2], (n, at) => sleep(5, n + at))).join();`, '1,3'],
+  [`return (await Array.fromAsync({ length: 2 }, (_, at) => sleep(1, at))).join();`, '0,1'],
+  [
+    `async function* all() { yield await sleep(5, 7); } return (await Array.fromAsync(all())).join();`,
+    '7',
+  ],
+  [
+    `let n = 0; { await using _ = { [Symbol.asyncDispose]: async () => (n = await sleep(5, 1)) }; } return n;`,
+    1,
+  ],
+  [`new AsyncDisposableStack();`, 'NotSimulated'],
 ])('%s', async (body, result) => {
   expect(await resultOf(body)).toBe(result);
 });

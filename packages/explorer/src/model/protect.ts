@@ -8,6 +8,8 @@ export function protect(value: unknown): void {
       protect(element);
     }
     refuse(value, 'set');
+    refuse(value, 'getOrInsert');
+    refuse(value, 'getOrInsertComputed');
     refuse(value, 'delete');
     refuse(value, 'clear');
   } else if (value instanceof Set) {

@@ -4,7 +4,7 @@ import { Node } from '@netsplit/simulator';
 import { warnOnce } from '@netsplit/simulator/parts';
 
 const REAL_CALL =
-  /(?<![.\w])(Date\.now|performance\.now|new Date(?=\(\))|Math\.random|setTimeout|setInterval)\(/;
+  /(?<![.\w])(Date\.now|Temporal\.Now\.\w+|performance\.now|new Date(?=\(\))|Math\.random|setTimeout|setInterval)\(/;
 
 const COMMENTS = /\/\*[^]*?\*\/|(?<!:)\/\/.*/g;
 

@@ -1,3 +1,4 @@
+/// <reference lib="esnext.temporal" />
 import type { NodeContext } from '@netsplit/simulator';
 
 /** Clocks of services begin here and not at 0, because many programs take 0 for a missing time. */
@@ -22,6 +23,22 @@ export function dateOn(now: () => number): DateConstructor {
     get: (target, name) => (name === 'now' ? presentMs : (Reflect.get(target, name) as unknown)),
   });
   return proxy;
+}
+
+/** Returns a `Temporal` whose `Now` reads a node's clock. @param now that clock, in virtual milliseconds */
+export function temporalOn(now: () => number): typeof Temporal {
+  const instant = () => Temporal.Instant.fromEpochMilliseconds(Math.floor(BEGIN_MS + now()));
+  const timeZoneId = () => Temporal.Now.timeZoneId();
+  const zoned = (zone: Temporal.TimeZoneLike = timeZoneId()) => instant().toZonedDateTimeISO(zone);
+  const Now: typeof Temporal.Now = {
+    instant,
+    timeZoneId,
+    zonedDateTimeISO: zoned,
+    plainDateTimeISO: (zone) => zoned(zone).toPlainDateTime(),
+    plainDateISO: (zone) => zoned(zone).toPlainDate(),
+    plainTimeISO: (zone) => zoned(zone).toPlainTime(),
+  };
+  return Object.create(Temporal, { Now: { value: Now } }) as typeof Temporal;
 }
 
 /** Returns a clock of the milliseconds since this call. It drifts with the node's clock, and never jumps. */

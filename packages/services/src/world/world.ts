@@ -1,6 +1,6 @@
 import { METHODS, STATUS_CODES } from 'node:http';
 import type { NodeContext } from '@netsplit/simulator';
-import { dateOn, performanceOn } from './clock.ts';
+import { dateOn, performanceOn, temporalOn } from './clock.ts';
 import { Connections } from './connections.ts';
 import { consoleOf } from './console.ts';
 import { fetchOver } from './fetch/fetch.ts';
@@ -100,6 +100,8 @@ function globalsOf(
     clearInterval: clearTimeout,
     clearImmediate: clearTimeout,
     Date: dateOn(() => context.now()),
+    // Some builds of Node.js lack it.
+    Temporal: 'Temporal' in globalThis ? temporalOn(() => context.now()) : undefined,
     performance: performanceOn(context),
     Math: mathWith(() => context.draw()),
     crypto: crypto['webcrypto'],
@@ -111,6 +113,7 @@ function globalsOf(
     AbortSignal: abortSignalOn(timers),
     process: processOf(context, launch),
     console: consoleOf(launch.print),
+    AsyncDisposableStack: refused('AsyncDisposableStack'),
     WebSocket: refused('WebSocket'),
     Worker: refused('Worker'),
     BroadcastChannel: refused('BroadcastChannel'),
@@ -149,6 +152,7 @@ export const GLOBAL_NAMES = [
   'clearInterval',
   'clearImmediate',
   'Date',
+  'Temporal',
   'performance',
   'Math',
   'crypto',
@@ -160,6 +164,7 @@ export const GLOBAL_NAMES = [
   'AbortSignal',
   'process',
   'console',
+  'AsyncDisposableStack',
   'WebSocket',
   'Worker',
   'BroadcastChannel',

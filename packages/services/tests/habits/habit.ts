@@ -1,4 +1,4 @@
-/** The body of an async function, and what it gives in Node.js 20: its result, else `seen`, or the code or name of its error. */
+/** The body of an async function, and what it gives in Node.js 26: its result, else `seen`, or the code or name of its error. */
 export type Habit = readonly [name: string, body: string, result: unknown];
 
 /** The names that a body can use. */

@@ -110,6 +110,7 @@ export const SOCKETS: readonly Habit[] = [
      await once(s, 'close');`,
     ['ab'],
   ],
+  // Node.js 26 keeps these two chunks apart. A network may join them.
   [
     'a late loop gets one chunk',
     `const s = await dial(async (s2) => { s2.write('a'); await sleep(20); s2.end('b'); });
