@@ -2,7 +2,7 @@
 export interface JailLimits {
   /** Size of V8's heap. For a program in another language, the memory of all its processes together. */
   readonly heapMiB: number;
-  /** All memory that the process can map. Node.js needs 1 GiB to start. */
+  /** All memory that the process can map. Node.js 26 maps 1.3 GiB at its start. */
   readonly addressSpaceMiB: number;
   /** Threads and processes. Node.js has about twelve. */
   readonly processes: number;
@@ -18,7 +18,7 @@ export interface JailLimits {
 
 export const JAIL_LIMITS: JailLimits = {
   heapMiB: 512,
-  addressSpaceMiB: 2048,
+  addressSpaceMiB: 2560,
   processes: 64,
   eventCpuMs: 2000,
   eventWallMs: 20_000,
@@ -30,6 +30,7 @@ export const JAIL_LIMITS: JailLimits = {
 export const PROGRAM_LIMITS: JailLimits = {
   ...JAIL_LIMITS,
   heapMiB: 2048,
+  addressSpaceMiB: 2048,
   eventCpuMs: 10_000,
   eventWallMs: 60_000,
   testCpuMs: 300_000,
