@@ -1,13 +1,14 @@
 import { freemem } from 'node:os';
 import { getHeapStatistics } from 'node:v8';
+import { resourceLimits } from 'node:worker_threads';
 
 /** The default memory limit of a search: half of the free memory. The rest is for garbage of the explored code. */
 export function memoryBound(): number {
   return freemem() / 2;
 }
 
-/** The part of V8's limit that only short-lived values can use. */
-const YOUNG_BYTES = 48 * 2 ** 20;
+/** The part of V8's limit that only short-lived values can use. A thread knows its own; that of the main thread is at most the default. */
+const YOUNG_BYTES = (resourceLimits.maxYoungGenerationSizeMb ?? 96) * 2 ** 20;
 /** The approximate size of a Map entry in V8. */
 const ENTRY_BYTES = 28;
 
@@ -20,5 +21,5 @@ const ENTRY_BYTES = 28;
 export function isHeapFull(entries: number): boolean {
   const { used_heap_size: used, heap_size_limit: limit } = getHeapStatistics();
   const growth = 2 ** Math.ceil(Math.log2(entries + 1)) * 2 * ENTRY_BYTES;
-  return used + growth > (limit - YOUNG_BYTES) * 0.8;
+  return used + growth > Math.max(limit - YOUNG_BYTES, limit / 4) * 0.8;
 }
