@@ -1,4 +1,5 @@
 import { enableCompileCache, registerHooks } from 'node:module';
+import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { resolvingTo } from './bundled-libraries.mjs';
 import { commandBundle } from './command-bundle.mjs';
@@ -13,12 +14,12 @@ let bundledLibraries = {};
  * @param around wraps each step that needs installed packages
  */
 export async function loadEntry(source, around = (load) => load()) {
-  // Compiled code is kept for the next start, in the system's temporary folder.
-  enableCompileCache();
   const bundle = await commandBundle();
   const url = bundle?.entries[source];
   if (bundle === undefined) await around(register);
   else {
+    // Compiled code is kept for the next start. Node's default place is the temporary folder, which other users can write.
+    enableCompileCache(join(bundle.folder, 'compiled'));
     bundledLibraries = bundle.libraries;
     const { allowSources } = offerLabLoader(bundle, around);
     if (url === undefined) await allowSources();
