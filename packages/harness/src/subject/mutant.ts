@@ -73,12 +73,17 @@ export async function applyMutant(
 function patchesOf({ text, file }: Mutant): readonly StructuredPatch[] {
   try {
     const patches = parsePatch(text.replace(/^(#.*\r?\n)+/, ''));
-    if (patches.length > 0 && patches.every(({ hunks }) => hunks.length > 0)) return patches;
+    if (patches.length > 0 && patches.every(hasLines)) return patches;
   } catch (error) {
     const why = error instanceof Error ? error.message : String(error);
     fail({ file, what: `is no unified diff: ${why}` });
   }
   return fail({ file, what: 'is no unified diff: it changes nothing' });
+}
+
+/** The parser reads a malformed heading as a hunk without lines. */
+function hasLines({ hunks }: StructuredPatch): boolean {
+  return hunks.length > 0 && hunks.every(({ lines }) => lines.length > 0);
 }
 
 /** The first hunk that cannot be applied after those before it. */
