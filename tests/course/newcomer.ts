@@ -82,6 +82,14 @@ function linkPackages(clone: string): void {
   for (const name of readdirSync(join(from, '@netsplit'))) {
     const workspace = relative(realpathSync(ROOT), realpathSync(join(from, '@netsplit', name)));
     const target = join(clone, workspace);
-    if (existsSync(target)) symlinkSync(target, join(to, '@netsplit', name), 'junction');
+    if (!existsSync(target)) continue;
+    symlinkSync(target, join(to, '@netsplit', name), 'junction');
+    // npm puts a second version of a package into the workspace that needs it.
+    const own = join(ROOT, workspace, 'node_modules');
+    for (const one of existsSync(own) ? readdirSync(own) : []) {
+      if (one.startsWith('.')) continue;
+      mkdirSync(join(target, 'node_modules'), { recursive: true });
+      symlinkSync(join(own, one), join(target, 'node_modules', one), 'junction');
+    }
   }
 }

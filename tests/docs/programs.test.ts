@@ -191,6 +191,7 @@ async function run(folder: string, names: readonly string[]): Promise<Ran> {
     }
     writeFileSync('ran.json', JSON.stringify({ logs, errors }));`;
   writeFileSync(join(folder, 'runner.mjs'), runner);
-  await promisify(execFile)(process.execPath, ['runner.mjs'], { cwd: folder });
+  // The imports that a fragment gets may name types, which tsx leaves out and Node.js does not.
+  await promisify(execFile)(process.execPath, ['--import', 'tsx', 'runner.mjs'], { cwd: folder });
   return JSON.parse(readFileSync(join(folder, 'ran.json'), 'utf8')) as Ran;
 }
