@@ -23,7 +23,8 @@ export class PeerLists {
     const kept = this.#kept.get(index);
     if (kept !== undefined) return kept;
     if (this.#last?.index === index) return this.#last.list;
-    this.#names ??= this.#nodes.map(({ id }) => id);
+    // Not `map`: optimized, it makes an array that may have holes, and `toSpliced` then takes 25 times as long.
+    this.#names ??= Array.from(this.#nodes, ({ id }) => id);
     const list = Object.freeze(this.#names.toSpliced(index, 1));
     if ((this.#kept.size + 1) * list.length <= MOST_NAMES) this.#kept.set(index, list);
     else this.#last = { index, list };
