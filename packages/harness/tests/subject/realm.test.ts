@@ -1,5 +1,7 @@
+import { runInNewContext } from 'node:vm';
 import { describe, expect, test } from 'vitest';
 import { realmScript, Realm } from '../../src/subject/index.ts';
+import { MISSING_GLOBALS } from '../../src/subject/realm/ambient.ts';
 import { load, loadHandler, outputsOf, recordingContext, serverWith } from './lab-folder.ts';
 
 /** A fresh realm; what is compiled in it is what a node's code may do at its worst. */
@@ -61,11 +63,28 @@ describe('what differs from run to run', () => {
     ],
     ["'ä'.normalize('NFD').length", 2],
     ['typeof globalThis.console', 'undefined'],
-    ['Object.getOwnPropertyNames(RegExp).sort().join()', 'length,name,prototype'],
+    ['Object.getOwnPropertyNames(RegExp).sort().join()', 'escape,length,name,prototype'],
   ])('%s is left', async (source, result) => {
     const run = await realm();
     expect(run(source)).toBe(result);
   });
+});
+
+test('each global of the language works or has advice, and keeps its static functions', async () => {
+  const run = await realm();
+  const plain = runInNewContext('globalThis') as Record<string, Record<string, unknown>>;
+  const missing = Object.getOwnPropertyNames(plain).flatMap((name) => {
+    if (['console', 'escape', 'unescape', 'globalThis'].includes(name) || name in MISSING_GLOBALS)
+      return [];
+    if (run(`'${name}' in globalThis`) === false) return [name];
+    return Object.getOwnPropertyNames(Object(plain[name]))
+      .filter(
+        (key) =>
+          typeof plain[name]?.[key] === 'function' && run(`typeof ${name}.${key}`) !== 'function',
+      )
+      .map((key) => `${name}.${key}`);
+  });
+  expect(missing).toEqual([]);
 });
 
 describe('what nodes could share', () => {

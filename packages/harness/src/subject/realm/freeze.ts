@@ -127,6 +127,7 @@ function allowNamedErrors(): unknown[] {
     EvalError,
     RangeError,
     ReferenceError,
+    SuppressedError,
     SyntaxError,
     TypeError,
     URIError,

@@ -11,7 +11,7 @@ const GLOBALS: ReadonlySet<string> = new Set(
   (
     'Object Function Array Number parseFloat parseInt Infinity NaN undefined Boolean String Symbol ' +
     'Date RegExp Error AggregateError EvalError RangeError ReferenceError SyntaxError TypeError ' +
-    'URIError globalThis JSON Math ArrayBuffer Uint8Array Int8Array Uint16Array Int16Array ' +
+    'URIError SuppressedError globalThis JSON Math ArrayBuffer Uint8Array Int8Array Uint16Array Int16Array ' +
     'Uint32Array Int32Array Float32Array Float64Array Uint8ClampedArray BigUint64Array ' +
     'BigInt64Array DataView Map BigInt Set WeakMap WeakSet Iterator Proxy Reflect decodeURI ' +
     'decodeURIComponent encodeURI encodeURIComponent isFinite isNaN'
@@ -91,7 +91,7 @@ function compareInEnglish(): void {
 
 /** Removes `RegExp.$1` and similar properties, which would show a node the last match of another. */
 function forgetMatches(): void {
-  const kept = ['length', 'name', 'prototype'];
+  const kept = ['length', 'name', 'prototype', 'escape'];
   for (const key of Object.getOwnPropertyNames(RegExp)) {
     if (!kept.includes(key)) Reflect.deleteProperty(RegExp, key);
   }
