@@ -28,6 +28,8 @@ interface OpenStream {
 export interface EmbeddedOptions {
   /** Called for every file or folder that is synced. Tests count the calls. */
   readonly onSync?: (path: string) => void;
+  /** Called after a database of an earlier version was converted. */
+  readonly onUpgrade?: (() => void) | undefined;
 }
 
 /**
@@ -41,7 +43,7 @@ export interface EmbeddedOptions {
  */
 export async function openEmbedded(
   folder: string,
-  { onSync }: EmbeddedOptions = {},
+  { onSync, onUpgrade }: EmbeddedOptions = {},
 ): Promise<Database> {
   const replaced = `${folder}${REPLACED}`;
   // A process has died between the two renames of an upgrade.
@@ -59,6 +61,7 @@ export async function openEmbedded(
     }
     renameSync(unfinished, folder);
     sync(dirname(folder));
+    if (isUpgrade) onUpgrade?.();
   }
   // The older files must not stay: they would keep the data of students who are deleted later.
   rmSync(replaced, { recursive: true, force: true });

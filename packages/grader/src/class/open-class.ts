@@ -23,20 +23,26 @@ export class NoClass extends Error {
  * Opens the store of a class, and creates it if necessary.
  *
  * @param options.mustExist do not create it
+ * @param options.onUpgrade called after a folder of an earlier version was converted
  * @throws {NoClass}
  * @throws {ClassInUse} if another process has it open
  * @throws {DatabaseUnavailable}
  */
 export async function openClass(
   place: ClassPlace,
-  { mustExist = false }: { readonly mustExist?: boolean } = {},
+  {
+    mustExist = false,
+    onUpgrade,
+  }: { readonly mustExist?: boolean; readonly onUpgrade?: () => void } = {},
 ): Promise<ClassStore> {
   if ('url' in place) return openOnServer(place.url, mustExist);
   const folder = join(place.out, 'database');
   if (mustExist && !hasEmbedded(folder)) throw new NoClass(`No class is kept in ${place.out}.`);
   const unlock = await lockFolder(place.out);
   try {
-    return await ClassStore.open(withUnlockOnClose(await openEmbedded(folder), unlock));
+    return await ClassStore.open(
+      withUnlockOnClose(await openEmbedded(folder, { onUpgrade }), unlock),
+    );
   } catch (error) {
     await unlock();
     throw error;

@@ -2,7 +2,7 @@ import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } fro
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { PGlite } from 'pglite-18';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { checkAudit, GradingQueue, openClass } from '@netsplit/grader';
 import { attribute } from '../../src/gradebook/attribution.ts';
 
@@ -31,7 +31,9 @@ test.each([
   const out = join(root, name);
   mkdirSync(out);
   for (const folder of folders) cpSync(RELEASED, join(out, folder), { recursive: true });
-  const store = await openClass({ out }, { mustExist: true });
+  const onUpgrade = vi.fn();
+  const store = await openClass({ out }, { mustExist: true, onUpgrade });
+  expect(onUpgrade).toHaveBeenCalledOnce();
   const { database } = store;
   try {
     expect(readdirSync(out).filter((file) => file.startsWith('database'))).toEqual(['database']);

@@ -52,14 +52,20 @@ export function roundNamed(name: string | undefined, rounds: readonly KeptRound[
   );
 }
 
+export const UPGRADED =
+  'The database of this class was converted. Earlier versions of Netsplit cannot open it any more.';
+
 /** Opens an existing class for `work`, and closes it afterwards. */
 export async function withClass<Result>(
   options: PlaceOptions,
-  { desk }: Context,
+  { desk, terminal }: Context,
   work: (store: ClassStore) => Promise<Result>,
 ): Promise<Result> {
   const { openClass } = await import('@netsplit/grader');
-  const store = await openClass(placeOf(options, desk.cwd), { mustExist: true });
+  const store = await openClass(placeOf(options, desk.cwd), {
+    mustExist: true,
+    onUpgrade: () => terminal.aside(UPGRADED),
+  });
   try {
     return await work(store);
   } finally {

@@ -29,6 +29,7 @@ import {
   type PlaceOptions,
   roundNamed,
   untilStopped,
+  UPGRADED,
   warnOfSuccessor,
 } from './chosen-class.ts';
 import { sayFollowUps } from './follow-ups.ts';
@@ -111,7 +112,10 @@ export async function gradeTheClass(
   if (options.unsafeNoJail !== true && options.jobs !== 0) await expectJail(options.languages);
   const grader = await import('@netsplit/grader');
   terminal.status('opening the class');
-  const store = await grader.openClass(place, { mustExist: isContinued });
+  const store = await grader.openClass(place, {
+    mustExist: isContinued,
+    onUpgrade: () => terminal.aside(UPGRADED),
+  });
   const { signal, release } = untilStopped();
   try {
     const rounds = await store.rounds();
