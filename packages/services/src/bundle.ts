@@ -113,13 +113,15 @@ function declaresSideEffects(folder: string): boolean {
   return dirname(folder) !== folder && declaresSideEffects(dirname(folder));
 }
 
-/** Corrects three places in which esbuild's generators differ from async functions. No line moves, so the source map holds. */
+/** Corrects four places in which esbuild's generators differ from async functions. No line moves, so the source map holds. */
 function corrected(code: string): string {
   return code
     // After a `break`, an `await` in a generator's `finally` would skip the rest of that block.
     .replace(/(resume\d*\(k\d* === "return")( \? k\d* : "next", (v\d*)\[1\])/, '$1 && $3[1]$2')
     // Calls of `next` share three variables, so a third call would resume a generator that still waits.
     .replace(/\((k\d*)(, call\d*, wait\d*, clear\d*)\)( => it\d*\[\1\] = \(x\d*)\)/, '($1)$3$2)')
+    // `await using` ends a generator.
+    .replace(/method\d*\("return"\), (it\d*);/, '$1[Symbol.asyncDispose] = () => $1.return(), $&')
     // A `for await` in an outer loop would throw the error of an earlier round again.
     .replaceAll(
       /, (more\d*), (temp\d*), (error\d*); \1 = !/g,

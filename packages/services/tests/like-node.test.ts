@@ -8,7 +8,10 @@ import { running, serviceOf } from './service-in.ts';
 async function resultOf(body: string): Promise<unknown> {
   const service = await serviceOf(`
     import { here } from '@netsplit/services/here';
-    import { pbkdf2 } from 'node:crypto';
+    import { AsyncLocalStorage } from 'node:async_hooks';
+    import { pbkdf2, randomUUIDv7 } from 'node:crypto';
+    import http from 'node:http';
+    import net from 'node:net';
     import Emitter, { once } from 'node:events';
     import { setInterval as every, setTimeout as sleep } from 'node:timers/promises';
     import { promisify } from 'node:util';
@@ -59,6 +62,29 @@ test.each([
     1,
   ],
   [`new AsyncDisposableStack();`, 'NotSimulated'],
+  [
+    `await sleep(50); return parseInt(randomUUIDv7().replace('-', '').slice(0, 12), 16) === Date.now();`,
+    true,
+  ],
+  [`return /^.{14}7.{4}[89ab]/.test(randomUUIDv7());`, true],
+  [
+    `const s = new AsyncLocalStorage({ defaultValue: 4, name: 'a' }); return [s.name, s.getStore(), s.run(5, () => s.getStore()), s.getStore()].join();`,
+    'a,4,5,4',
+  ],
+  [
+    `const s = new AsyncLocalStorage(); let seen; { using _ = s.withScope(5); seen = s.getStore(); } return [seen, s.getStore()].join();`,
+    '5,',
+  ],
+  [
+    `let closed = 0; for (const { createServer } of [http, net]) { await using _ = createServer().listen(0).on('close', () => closed++); } return closed;`,
+    2,
+  ],
+  [
+    `let ended = false; { await using all = (async function* () { try { yield 1; } finally { ended = true; } })(); await all.next(); } return ended;`,
+    true,
+  ],
+  [`return navigator.hardwareConcurrency;`, 1],
+  [`navigator.locks;`, 'NotSimulated'],
 ])('%s', async (body, result) => {
   expect(await resultOf(body)).toBe(result);
 });

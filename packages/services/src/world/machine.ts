@@ -1,5 +1,7 @@
 // A service's machine has one idle processor. Its figures never change, so that a seed repeats its run.
 
+import { NotSimulated } from './promise.ts';
+
 const MEMORY_BYTES = 2 ** 32;
 const USED_BYTES = 2 ** 26;
 
@@ -24,9 +26,23 @@ export function osMembers(hostname: string) {
   };
 }
 
+/** The global `navigator`. */
+export const NAVIGATOR = Object.freeze({
+  hardwareConcurrency: 1,
+  language: 'en-US',
+  languages: Object.freeze(['en-US']),
+  platform: 'Linux x86_64',
+  userAgent: navigator.userAgent,
+  get locks(): never {
+    throw new NotSimulated('navigator.locks', 'keep the waiting callers in a list of your own');
+  },
+});
+
 /** The members of `process` that measure its use of the machine. */
 export const usageMembers = {
   cpuUsage: () => ({ user: 0, system: 0 }),
+  threadCpuUsage: () => ({ user: 0, system: 0 }),
+  availableMemory: () => MEMORY_BYTES - USED_BYTES,
   memoryUsage: Object.assign(
     () => ({
       rss: USED_BYTES,

@@ -1,4 +1,4 @@
-import { NotSimulated } from './promise.ts';
+import { NotSimulated, SimulatedPromise } from './promise.ts';
 import { EventEmitter } from 'node:events';
 import { isIP, isIPv4, isIPv6 } from 'node:net';
 import { bodyOf, bytesOf } from './http/body.ts';
@@ -260,6 +260,10 @@ export function netOf(connections: Connections, timers: Timers): object {
       if (callback !== undefined) this.once('close', callback);
       if (this.#sockets === 0) jobs.addTick(() => this.emit('close'));
       return this;
+    }
+
+    [Symbol.asyncDispose](): Promise<void> {
+      return new SimulatedPromise((resolve) => this.close(resolve));
     }
 
     ref(): this {

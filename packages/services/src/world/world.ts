@@ -13,6 +13,7 @@ import { HttpClient, requestsOver } from './http/http-client.ts';
 import { IncomingMessage } from './http/http-message.ts';
 import { HttpServers } from './http/http-server.ts';
 import { jobs } from './jobs.ts';
+import { NAVIGATOR } from './machine.ts';
 import { cryptoWith } from './modules/crypto.ts';
 import { moduleFor } from './modules/modules.ts';
 import { netOf } from './net.ts';
@@ -46,7 +47,7 @@ export class World {
     this.#servers = new HttpServers(this.#connections, this.timers);
     const client = new HttpClient(this.#connections);
     this.net = netOf(this.#connections, this.timers);
-    this.crypto = cryptoWith(() => context.draw());
+    this.crypto = cryptoWith(() => context.draw(), dateOn(() => context.now()).now);
     this.http = {
       ...requestsOver(client, this.timers),
       Server: this.#servers.Server,
@@ -112,6 +113,7 @@ function globalsOf(
     AbortController,
     AbortSignal: abortSignalOn(timers),
     process: processOf(context, launch),
+    navigator: NAVIGATOR,
     console: consoleOf(launch.print),
     AsyncDisposableStack: refused('AsyncDisposableStack'),
     WebSocket: refused('WebSocket'),
@@ -163,6 +165,7 @@ export const GLOBAL_NAMES = [
   'AbortController',
   'AbortSignal',
   'process',
+  'navigator',
   'console',
   'AsyncDisposableStack',
   'WebSocket',

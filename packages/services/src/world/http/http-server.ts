@@ -8,7 +8,7 @@ import { IncomingMessage } from './http-message.ts';
 import { HttpSocket } from './http-socket.ts';
 import { jobs } from '../jobs.ts';
 import { closeOnAbort, targetOf } from '../net.ts';
-import { NotSimulated } from '../promise.ts';
+import { NotSimulated, SimulatedPromise } from '../promise.ts';
 import { ServerResponse } from './server-response.ts';
 import type { Timers } from '../timers.ts';
 
@@ -137,9 +137,11 @@ class HttpServer extends EventEmitter {
       this.#context = asyncContext.current;
       this.#servers.set(port, this);
     }
+    const wasFree = this.listening;
     jobs.addTick(() => {
       if (this.listening) this.emit('listening');
-      else this.emit('error', connectionError('EADDRINUSE', `listen on port ${port}:`));
+      else if (!wasFree)
+        this.emit('error', connectionError('EADDRINUSE', `listen on port ${port}:`));
     });
     closeOnAbort(this, args);
     return this;
@@ -157,6 +159,10 @@ class HttpServer extends EventEmitter {
     this.#closeIfDone();
     this.closeIdleConnections();
     return this;
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return new SimulatedPromise((resolve) => this.close(resolve));
   }
 
   closeIdleConnections(): void {

@@ -31,6 +31,13 @@ export class AsyncResource {
 export class AsyncLocalStorage {
   /** Its key in a context. With a new key, all earlier stores are gone. */
   #key = {};
+  readonly #defaultValue: unknown;
+  readonly name: string;
+
+  constructor({ defaultValue, name = '' }: { defaultValue?: unknown; name?: string } = {}) {
+    this.#defaultValue = defaultValue;
+    this.name = name;
+  }
 
   static bind(call: Call): Call {
     return AsyncResource.bind(call);
@@ -41,7 +48,8 @@ export class AsyncLocalStorage {
   }
 
   getStore(): unknown {
-    return asyncContext.current.get(this.#key);
+    const { current } = asyncContext;
+    return current.has(this.#key) ? current.get(this.#key) : this.#defaultValue;
   }
 
   enterWith(store: unknown): void {
@@ -57,6 +65,17 @@ export class AsyncLocalStorage {
       // A store that `call` has entered in another storage stays.
       this.enterWith(before);
     }
+  }
+
+  withScope(store: unknown): Disposable & { dispose(): void } {
+    const before = this.getStore();
+    let isOpen = true;
+    const dispose = (): void => {
+      if (isOpen) this.enterWith(before);
+      isOpen = false;
+    };
+    this.enterWith(store);
+    return { dispose, [Symbol.dispose]: dispose };
   }
 
   exit(call: Call, ...args: unknown[]): unknown {

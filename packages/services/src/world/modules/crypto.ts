@@ -4,7 +4,7 @@ import { NotSimulated } from '../promise.ts';
 import { fractionOf } from '../random.ts';
 
 /** `node:crypto` with random bytes of a node's own; what it computes of given bytes is the same everywhere. */
-export function cryptoWith(draw: () => number): Record<string, unknown> {
+export function cryptoWith(draw: () => number, dateMs: () => number): Record<string, unknown> {
   const fill = <Bytes extends NodeJS.ArrayBufferView>(view: Bytes): Bytes => {
     const bytes = new Uint8Array(view.buffer, view.byteOffset, view.byteLength);
     for (let at = 0; at < bytes.length; at += 1) bytes[at] = draw();
@@ -19,11 +19,11 @@ export function cryptoWith(draw: () => number): Record<string, unknown> {
     return view;
   };
   const randomBytes = withOptionalCallback((size: number) => fill(Buffer.alloc(size)));
-  const randomUUID = () => {
+  const randomUUID = () => uuidOf(fill(Buffer.alloc(16)), 4);
+  const randomUUIDv7 = () => {
     const bytes = fill(Buffer.alloc(16));
-    bytes[6] = ((bytes[6] ?? 0) & 0x0f) | 0x40;
-    bytes[8] = ((bytes[8] ?? 0) & 0x3f) | 0x80;
-    return bytes.toString('hex').replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
+    bytes.writeUIntBE(dateMs(), 0, 6);
+    return uuidOf(bytes, 7);
   };
   const randomInt = (from: number, to?: number) => {
     const [least, most] = to === undefined ? [0, from] : [from, to];
@@ -42,12 +42,19 @@ export function cryptoWith(draw: () => number): Record<string, unknown> {
   const own = {
     randomBytes,
     randomUUID,
+    randomUUIDv7,
     randomInt: withOptionalCallback(randomInt),
     randomFillSync: fillPart,
     randomFill: withCallback(fillPart),
     webcrypto,
   };
   return { ...crypto, ...COMPUTATIONS, ...GENERATORS, ...own, getRandomValues: fill };
+}
+
+function uuidOf(bytes: Buffer, version: number): string {
+  bytes[6] = ((bytes[6] ?? 0) & 0x0f) | (version << 4);
+  bytes[8] = ((bytes[8] ?? 0) & 0x3f) | 0x80;
+  return bytes.toString('hex').replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
 }
 
 const COMPUTATIONS = {
