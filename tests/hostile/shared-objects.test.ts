@@ -1,14 +1,7 @@
 // The nodes of a submission run in one process. An object that all of them can change would replace the network and the disk.
 
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
-import { gradeSubmission } from '@netsplit/grader';
 import { expect, test } from 'vitest';
-import { testsOf } from '../course/edited-reference.ts';
-
-const LAB = 'first-contact';
-const LAB_DIR = resolve(import.meta.dirname, '../../labs', LAB);
+import { gradeWithHandler } from './with-handler.ts';
 
 /** Each expression gives an object that the node's own code has not made. */
 const SEARCH = `
@@ -48,25 +41,10 @@ function changeable(node: any): string[] {
   return Object.entries(found).flatMap(([name, one]) => (Object.isFrozen(one) ? [] : [name]));
 }`;
 
-test('a node in the jail finds no object through which to reach the others', async ({
-  onTestFinished,
-}) => {
-  const submission = mkdtempSync(join(tmpdir(), 'netsplit-shared-'));
-  onTestFinished(() => rmSync(submission, { recursive: true }));
-  const code = readFileSync(join(LAB_DIR, 'solution/index.ts'), 'utf8').replace(
-    /override onRequest.*/,
-    "$& throw new Error('changeable: [' + changeable(this) + ']');",
+test('a node in the jail finds no object through which to reach the others', async () => {
+  const graded = await gradeWithHandler(
+    "throw new Error('changeable: [' + changeable(this) + ']');",
+    SEARCH,
   );
-  writeFileSync(join(submission, 'index.ts'), code + SEARCH);
-  const tests = (await testsOf(LAB)).slice(0, 1);
-  const graded = await gradeSubmission({
-    submission,
-    lab: LAB,
-    labDir: LAB_DIR,
-    tests,
-    seeds: [1],
-    runs: 1,
-    samples: 0,
-  });
   expect(/changeable: \[[\w,]*\]/.exec(JSON.stringify(graded))?.[0]).toBe('changeable: []');
 });

@@ -31,7 +31,7 @@ test.each([
   const out = join(root, name);
   mkdirSync(out);
   for (const folder of folders) cpSync(RELEASED, join(out, folder), { recursive: true });
-  const onUpgrade = vi.fn();
+  const onUpgrade = vi.fn<() => void>();
   const store = await openClass({ out }, { mustExist: true, onUpgrade });
   expect(onUpgrade).toHaveBeenCalledOnce();
   const { database } = store;
