@@ -112,7 +112,9 @@ describe('every command in the documents', () => {
 
 /** npm's own. */
 function isOfNpm(verb: string | undefined): boolean {
-  return ['ci', 'install', 'pack', 'publish', '--version', undefined].includes(verb);
+  return ['ci', 'install', 'install-scripts', 'pack', 'publish', '--version', undefined].includes(
+    verb,
+  );
 }
 
 const { labs } = findLabs({ dir: ROOT, whole: true });
