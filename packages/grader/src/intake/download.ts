@@ -1,5 +1,4 @@
 import { openPromise } from 'yauzl';
-import type { EntryData } from 'tar';
 import { createReadStream } from 'node:fs';
 import { open } from 'node:fs/promises';
 import { basename } from 'node:path';
@@ -74,7 +73,7 @@ async function openZip(path: string): Promise<Download> {
 
 async function openTar(path: string): Promise<Download> {
   const root = new ArchiveFolder(path, basename(path));
-  const unpacked = (bytes: number): void => {
+  const expectRoomFor = (bytes: number): void => {
     if (bytes <= MOST_TAR_BYTES) return;
     throw new IntakeRefused(
       'too-large',
@@ -82,24 +81,19 @@ async function openTar(path: string): Promise<Download> {
     );
   };
   let keptBytes = 0;
-  const take = ({ type, path: name, size }: EntryData): Uint8Array[] => {
-    unpacked((keptBytes += size));
-    const chunks: Uint8Array[] = [];
-    const kind =
-      type === 'Directory' ? 'folder' : type === 'File' || type === 'OldFile' ? 'file' : 'link';
-    root.add({ name, kind, bytes: size }, () => chunks.map(asBuffer));
+  const take = (entry: EntryInfo): Buffer[] => {
+    expectRoomFor((keptBytes += entry.bytes));
+    const chunks: Buffer[] = [];
+    root.add(entry, () => chunks);
     return chunks;
   };
   try {
-    await readTarEntries(createReadStream(path), { take, unpacked });
+    await readTarEntries(createReadStream(path), { take, unpacked: expectRoomFor });
   } catch (error) {
     throw error instanceof IntakeRefused ? error : damagedArchive(path);
   }
   return { piece: root, close: () => {} };
 }
-
-const asBuffer = ({ buffer, byteOffset, length }: Uint8Array): Buffer =>
-  Buffer.from(buffer, byteOffset, length);
 
 function damagedArchive(path: string): IntakeRefused {
   return new IntakeRefused(

@@ -1,6 +1,7 @@
 import { Readable } from 'node:stream';
 import { createGunzip } from 'node:zlib';
 import { type EntryData, Parser } from 'tar';
+import type { EntryInfo } from './entry.ts';
 
 type Chunks = AsyncIterable<Uint8Array>;
 
@@ -9,7 +10,7 @@ const MOST_COMPRESSIONS = 2;
 
 export interface TarReader {
   /** Returns the list that collects the content of this entry, or undefined to skip the content. */
-  readonly take: (entry: EntryData) => Uint8Array[] | undefined;
+  readonly take: (entry: EntryInfo) => Buffer[] | undefined;
   /** Gets the number of bytes that one layer of gzip has given so far. */
   readonly unpacked: (bytes: number) => void;
 }
@@ -20,11 +21,12 @@ export async function readTarEntries(
   { take, unpacked }: TarReader,
 ): Promise<void> {
   const parser = new Parser({ strict: true });
-  let content: Uint8Array[] | undefined;
+  let content: Buffer[] | undefined;
   const readOn = (): void => {
     for (let event = parser.next(); event !== undefined; event = parser.next()) {
-      if (event.type === 'body') content?.push(event.data);
-      else if (event.type === 'entry' && !event.entry.ignore) content = take(event.entry);
+      if (event.type === 'body') content?.push(Buffer.from(event.data));
+      else if (event.type === 'entry' && !event.entry.ignore)
+        content = take(entryInfo(event.entry));
     }
   };
   for await (const chunk of gunzipped(archive, MOST_COMPRESSIONS, unpacked)) {
@@ -64,5 +66,22 @@ async function* counted(chunks: Chunks, unpacked: TarReader['unpacked']): Chunks
   for await (const chunk of chunks) {
     unpacked((bytes += chunk.length));
     yield chunk;
+  }
+}
+
+function entryInfo(entry: EntryData): EntryInfo {
+  const { path: name, size: bytes } = entry;
+  switch (entry.type) {
+    case 'File':
+    case 'OldFile':
+    case 'ContiguousFile':
+      return { name, kind: 'file', bytes };
+    case 'Directory':
+      return { name, kind: 'folder', bytes: 0 };
+    case 'Link':
+    case 'SymbolicLink':
+      return { name, kind: 'link', bytes: 0 };
+    default:
+      return { name, kind: 'device', bytes };
   }
 }

@@ -1,5 +1,4 @@
 import { Readable } from 'node:stream';
-import type { EntryData } from 'tar';
 import { type EntryInfo, type Found, Gatekeeper } from './entry.ts';
 import { HAND_IN_LESS, type IntakeLimits } from './limits.ts';
 import { IntakeRefused } from './refusal.ts';
@@ -8,15 +7,15 @@ import { readTarEntries } from './tar-entries.ts';
 /** Reads the TypeScript files of a tar archive, into memory; gzipped or not. @throws {IntakeRefused} */
 export async function readTar(archive: Buffer, limits: IntakeLimits): Promise<Found> {
   const gate = new Gatekeeper(limits);
-  const files: { readonly path: string; readonly chunks: Uint8Array[] }[] = [];
-  const take = (entry: EntryData): Uint8Array[] | undefined => {
-    const path = gate.admit(entryInfo(entry));
+  const files: { readonly path: string; readonly chunks: Buffer[] }[] = [];
+  const take = (entry: EntryInfo): Buffer[] | undefined => {
+    const path = gate.admit(entry);
     if (path === undefined) {
       // A skipped entry is unpacked too.
-      gate.countUnpacked(entry.size);
+      gate.countUnpacked(entry.bytes);
       return undefined;
     }
-    const chunks: Uint8Array[] = [];
+    const chunks: Buffer[] = [];
     files.push({ path, chunks });
     return chunks;
   };
@@ -38,21 +37,4 @@ export async function readTar(archive: Buffer, limits: IntakeLimits): Promise<Fo
     );
   }
   return gate.found(files.map(({ path, chunks }) => ({ path, content: Buffer.concat(chunks) })));
-}
-
-function entryInfo(entry: EntryData): EntryInfo {
-  const { path: name, size: bytes } = entry;
-  switch (entry.type) {
-    case 'File':
-    case 'OldFile':
-    case 'ContiguousFile':
-      return { name, kind: 'file', bytes };
-    case 'Directory':
-      return { name, kind: 'folder', bytes: 0 };
-    case 'Link':
-    case 'SymbolicLink':
-      return { name, kind: 'link', bytes: 0 };
-    default:
-      return { name, kind: 'device', bytes };
-  }
 }
