@@ -48,20 +48,20 @@ export async function openEmbedded(
   const replaced = `${folder}${REPLACED}`;
   // A process has died between the two renames of an upgrade.
   if (!existsSync(folder) && existsSync(replaced)) renameSync(replaced, folder);
-  if (!existsSync(folder) || needsUpgrade(folder)) {
-    // A database that was only half made, because its process died, is made again.
-    const unfinished = `${folder}.new`;
+  // A database that was only half made, because its process died, is made again.
+  const unfinished = `${folder}.new`;
+  if (!existsSync(folder)) {
     await createEmpty(unfinished, onSync);
-    const isUpgrade = existsSync(folder);
-    if (isUpgrade) await fillFromOlder(unfinished, folder, onSync);
     syncAll(unfinished);
-    if (isUpgrade) {
-      rmSync(replaced, { recursive: true, force: true });
-      renameSync(folder, replaced);
-    }
-    renameSync(unfinished, folder);
-    sync(dirname(folder));
-    if (isUpgrade) onUpgrade?.();
+    moveDurably(unfinished, folder);
+  } else if (needsUpgrade(folder)) {
+    await createEmpty(unfinished, onSync);
+    await fillFromOlder(unfinished, folder, onSync);
+    syncAll(unfinished);
+    rmSync(replaced, { recursive: true, force: true });
+    moveDurably(folder, replaced);
+    moveDurably(unfinished, folder);
+    onUpgrade?.();
   }
   // The older files must not stay: they would keep the data of students who are deleted later.
   rmSync(replaced, { recursive: true, force: true });
@@ -71,6 +71,11 @@ export async function openEmbedded(
 /** Whether {@link openEmbedded} would find a database, and not create one. */
 export function hasEmbedded(folder: string): boolean {
   return existsSync(folder) || existsSync(`${folder}${REPLACED}`);
+}
+
+function moveDurably(from: string, to: string): void {
+  renameSync(from, to);
+  sync(dirname(to));
 }
 
 async function createEmpty(folder: string, onSync: EmbeddedOptions['onSync']): Promise<void> {
