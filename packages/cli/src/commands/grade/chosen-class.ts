@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import type { ClassStore, KeptRound } from '@netsplit/grader';
+import type { ClassPlace, ClassStore, KeptRound } from '@netsplit/grader';
 import type { Command } from 'commander';
 import { shellWord } from '@netsplit/harness/shell-word';
 import type { Context } from '../../command.ts';
@@ -52,20 +52,27 @@ export function roundNamed(name: string | undefined, rounds: readonly KeptRound[
   );
 }
 
-export const UPGRADED =
-  'The database of this class was converted. Earlier versions of Netsplit cannot open it any more.';
+/** Opens a class, and says so if its database had to be converted. */
+export async function openClassAt(
+  place: ClassPlace,
+  mustExist: boolean,
+  { terminal }: Context,
+): Promise<ClassStore> {
+  const { openClass } = await import('@netsplit/grader');
+  const onUpgrade = (): void =>
+    terminal.aside(
+      'The database of this class was converted. Earlier versions of Netsplit cannot open it any more.',
+    );
+  return openClass(place, { mustExist, onUpgrade });
+}
 
 /** Opens an existing class for `work`, and closes it afterwards. */
 export async function withClass<Result>(
   options: PlaceOptions,
-  { desk, terminal }: Context,
+  context: Context,
   work: (store: ClassStore) => Promise<Result>,
 ): Promise<Result> {
-  const { openClass } = await import('@netsplit/grader');
-  const store = await openClass(placeOf(options, desk.cwd), {
-    mustExist: true,
-    onUpgrade: () => terminal.aside(UPGRADED),
-  });
+  const store = await openClassAt(placeOf(options, context.desk.cwd), true, context);
   try {
     return await work(store);
   } finally {
