@@ -79,19 +79,18 @@ export class Network {
     return this.#traffic.next(from, to);
   }
 
-  /**
-   * Draws whether an event of this probability happens to the `count`-th message. Zero needs no draw.
-   */
-  befalls(probability: number, from: number, to: number, purpose: number, count: number): boolean {
-    return probability > 0 && this.#draw(from, to, purpose, count) < probability * DRAWS;
+  /** Whether the `count`-th message arrives once, unchanged, and after just its delay. If not, see `pass`. */
+  isPlain(link: Link, from: number, to: number, count: number): boolean {
+    return (
+      link.isPlain &&
+      this.#rules.isEmpty &&
+      (this.#lies === undefined || this.#lies.isEmpty) &&
+      !this.#befalls(link.lossProbability, from, to, PURPOSE.loss, count) &&
+      !this.#befalls(link.duplicateProbability, from, to, PURPOSE.copy, count)
+    );
   }
 
-  /** Whether the link has only delay, loss and duplication, and no rule or lie is in force. */
-  isPlain(link: Link): boolean {
-    return link.isPlain && this.#rules.isEmpty && (this.#lies === undefined || this.#lies.isEmpty);
-  }
-
-  /** The fate of the `count`-th message on a link that is not plain. */
+  /** The fate of the `count`-th message of a direction. */
   pass(
     link: Link,
     from: number,
@@ -131,7 +130,7 @@ export class Network {
     if (ruling?.verdict === 'deliver') return { ...intact, lost: undefined };
     const isDoubled =
       ruling?.verdict === 'duplicate' ||
-      this.befalls(link.duplicateProbability, from, to, PURPOSE.copy, count);
+      this.#befalls(link.duplicateProbability, from, to, PURPOSE.copy, count);
     return {
       lost: this.#lossOf(link, from, to, count),
       isDoubled,
@@ -196,6 +195,11 @@ export class Network {
     this.#links.heal();
   }
 
+  /** Draws whether an event of this probability happens to the `count`-th message. Zero needs no draw. */
+  #befalls(probability: number, from: number, to: number, purpose: number, count: number): boolean {
+    return probability > 0 && this.#draw(from, to, purpose, count) < probability * DRAWS;
+  }
+
   #draw(from: number, to: number, purpose: number, count: number): number {
     const { a, b } = this.#key;
     return drawAt(
@@ -206,14 +210,14 @@ export class Network {
   }
 
   #lossOf(link: Link, from: number, to: number, count: number): LossReason | undefined {
-    if (this.befalls(link.lossProbability, from, to, PURPOSE.loss, count)) return 'loss';
+    if (this.#befalls(link.lossProbability, from, to, PURPOSE.loss, count)) return 'loss';
     const { burstLoss } = link;
     if (burstLoss !== undefined) {
       const memory = this.#memories.of(from, to);
       const { beginProbability, endProbability, lossProbability = 1 } = burstLoss;
       const turn = memory.isIll ? endProbability : beginProbability;
-      if (this.befalls(turn, from, to, PURPOSE.burst, count)) memory.isIll = !memory.isIll;
-      const isLost = this.befalls(lossProbability, from, to, PURPOSE.burstLoss, count);
+      if (this.#befalls(turn, from, to, PURPOSE.burst, count)) memory.isIll = !memory.isIll;
+      const isLost = this.#befalls(lossProbability, from, to, PURPOSE.burstLoss, count);
       if (memory.isIll && isLost) return 'burst';
     }
     return this.hasRoom(link, from, to) ? undefined : 'queue';
@@ -229,7 +233,7 @@ export class Network {
   }
 
   #corruption(link: Link, from: number, to: number, count: number, message: unknown): unknown {
-    if (!this.befalls(link.corruptProbability, from, to, PURPOSE.corrupt, count)) return undefined;
+    if (!this.#befalls(link.corruptProbability, from, to, PURPOSE.corrupt, count)) return undefined;
     const where = this.#draw(from, to, PURPOSE.corruptWhere, count);
     return corrupted(message, where, this.#draw(from, to, PURPOSE.corruptHow, count));
   }

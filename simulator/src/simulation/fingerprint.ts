@@ -74,6 +74,20 @@ function hex(lane: number): string {
   return lane.toString(16).padStart(8, '0');
 }
 
+/** The codes of effects in the fingerprint. */
+export const EFFECT_CODE = {
+  send: 17,
+  timer: 18,
+  cancel: 19,
+  respond: 20,
+  output: 21,
+  write: 22,
+  sync: 23,
+  corrupt: 24,
+  refusedWrite: 25,
+  misdirectedWrite: 26,
+};
+
 /** The code of an event's kind in the fingerprint. */
 export function eventCode(event: PendingEvent, dropped: DropReason | undefined): number {
   if (dropped !== undefined) return 8;

@@ -1,6 +1,4 @@
 import { toMicroseconds, toMilliseconds } from '../clock/virtual-time.ts';
-import type { Link } from '../network/link.ts';
-import { PURPOSE } from '../network/network.ts';
 import type { EffectRecord, Foresight, NodeContext } from '../node/context.ts';
 import {
   answeredAlready,
@@ -13,7 +11,6 @@ import {
 } from '../node/effect-checks.ts';
 import type { NodeId, RequestId, TimerName } from '../node/names.ts';
 import { drawAt, streamKey } from '../random/key.ts';
-import { PlainSend } from '../trace/event-line.ts';
 import type { ClusterNode } from './cluster-node.ts';
 import { raiseBarrier } from './disk-barrier.ts';
 import { fateOfWrite, noRoomFor, readFromDisk, type WriteFate } from './disk-faults.ts';
@@ -23,24 +20,11 @@ import {
   outputAct,
   refusedWriteAct,
   respondedAct,
-  sentAct,
   wroteAct,
 } from './effect-acts.ts';
+import { EFFECT_CODE } from './fingerprint.ts';
 import type { Kernel } from './kernel.ts';
-
-/** The codes of effects in the fingerprint. */
-const CODE = {
-  send: 17,
-  timer: 18,
-  cancel: 19,
-  respond: 20,
-  output: 21,
-  write: 22,
-  sync: 23,
-  corrupt: 24,
-  refusedWrite: 25,
-  misdirectedWrite: 26,
-};
+import { transmit, type Turn } from './transmit.ts';
 
 /** The context of a node in the kernel's own process. Every effect happens when it is called. */
 export class NodeEffects implements NodeContext {
@@ -109,7 +93,7 @@ export class NodeEffects implements NodeContext {
     const body = kernel.codec.take(message, 'message');
     if (!admits(node)) return;
     if (node.barrier !== undefined) return wait(node, { do: 'send', to, message: body });
-    this.#transmit(kernel, node, receiver, body, false);
+    transmit(kernel, node, receiver, body, 'alone');
   }
 
   broadcast(message: unknown): void {
@@ -117,13 +101,13 @@ export class NodeEffects implements NodeContext {
     const node = this.#node();
     const body = kernel.codec.take(message, 'message');
     const waits = node.barrier;
-    let isRepeat = false;
+    let turn: Turn = 'first';
     for (const receiver of kernel.nodes) {
       if (receiver === node) continue;
       if (!admits(node)) return;
       if (waits !== undefined) wait(node, { do: 'send', to: receiver.id, message: body });
-      else this.#transmit(kernel, node, receiver, body, isRepeat, true);
-      isRepeat = true;
+      else transmit(kernel, node, receiver, body, turn);
+      turn = 'later';
     }
   }
 
@@ -149,7 +133,7 @@ export class NodeEffects implements NodeContext {
     if (dueUs === Infinity) timer.isParked = true;
     else kernel.scheduler.add(timer);
     kernel.fingerprint.mixText(name);
-    kernel.fingerprint.mixPair(CODE.timer, localDueUs | 0);
+    kernel.fingerprint.mixPair(EFFECT_CODE.timer, localDueUs | 0);
     kernel.recording?.effect({
       do: 'timer',
       name,
@@ -169,7 +153,7 @@ export class NodeEffects implements NodeContext {
     node.timers.delete(name);
     kernel.kill(timer);
     kernel.fingerprint.mixText(name);
-    kernel.fingerprint.mix(CODE.cancel);
+    kernel.fingerprint.mix(EFFECT_CODE.cancel);
     kernel.recording?.effect({ do: 'cancel', name });
   }
 
@@ -188,7 +172,7 @@ export class NodeEffects implements NodeContext {
     request.answered = true;
     kernel.clients.answered(id, body);
     kernel.fingerprint.mixText(id);
-    kernel.fingerprint.mixPair(CODE.respond ^ hashA, hashB);
+    kernel.fingerprint.mixPair(EFFECT_CODE.respond ^ hashA, hashB);
     kernel.recording?.effect({ do: 'respond', id, response: body });
     kernel.acts?.push(respondedAct(kernel, node.id, id, body));
   }
@@ -202,7 +186,7 @@ export class NodeEffects implements NodeContext {
     if (!admits(node)) return;
     if (node.barrier !== undefined) return wait(node, { do: 'output', kind, data: body });
     kernel.fingerprint.mixText(kind);
-    kernel.fingerprint.mixPair(CODE.output ^ hashA, hashB);
+    kernel.fingerprint.mixPair(EFFECT_CODE.output ^ hashA, hashB);
     kernel.recording?.effect({ do: 'output', kind, data: body });
     kernel.acts?.push(outputAct(kernel, node.id, kind, body));
   }
@@ -226,8 +210,8 @@ export class NodeEffects implements NodeContext {
     const body = value === undefined ? undefined : kernel.codec.take(value, `disk.write('${key}')`);
     if (!admits(node)) return (node.struckDisk ??= node.disk.fork()).write(key, body);
     kernel.fingerprint.mixText(key);
-    if (body === undefined) kernel.fingerprint.mix(CODE.write);
-    else kernel.fingerprint.mixPair(CODE.write ^ kernel.codec.hashA, kernel.codec.hashB);
+    if (body === undefined) kernel.fingerprint.mix(EFFECT_CODE.write);
+    else kernel.fingerprint.mixPair(EFFECT_CODE.write ^ kernel.codec.hashA, kernel.codec.hashB);
     if (body !== undefined && node.lasting.length > 0) {
       const fate = fateOfWrite(kernel, node, key);
       if (fate !== undefined) return this.#writeFaultily(kernel, node, key, body, fate);
@@ -256,13 +240,13 @@ export class NodeEffects implements NodeContext {
   ): void {
     kernel.recording?.effect({ do: 'write', key, value, ...fate });
     if ('refused' in fate) {
-      kernel.fingerprint.mix(CODE.refusedWrite);
+      kernel.fingerprint.mix(EFFECT_CODE.refusedWrite);
       kernel.acts?.push(refusedWriteAct(kernel, node.id, key, value));
       throw noRoomFor(kernel, node, key);
     }
     const { landed } = fate;
     kernel.fingerprint.mixText(landed ?? '');
-    kernel.fingerprint.mix(CODE.misdirectedWrite);
+    kernel.fingerprint.mix(EFFECT_CODE.misdirectedWrite);
     if (landed !== null) node.disk.write(landed, value);
     kernel.acts?.push(misdirectedAct(kernel, node.id, key, value, landed));
   }
@@ -275,7 +259,7 @@ export class NodeEffects implements NodeContext {
       node.disk.fence();
       return wait(node, { do: 'sync' });
     }
-    kernel.fingerprint.mix(CODE.sync);
+    kernel.fingerprint.mix(EFFECT_CODE.sync);
     raiseBarrier(kernel, node);
     const i = this.#self.barrier?.done.index;
     kernel.recording?.effect(i === undefined ? { do: 'sync' } : { do: 'sync', i });
@@ -286,96 +270,6 @@ export class NodeEffects implements NodeContext {
     const node = this.#self;
     if (this.#kernel.active !== node) throw notNow(this.id);
     return node;
-  }
-
-  #transmit(
-    kernel: Kernel,
-    node: ClusterNode,
-    receiver: ClusterNode,
-    body: unknown,
-    isRepeat: boolean,
-    isShared = false,
-  ): void {
-    const { network, codec } = kernel;
-    const from = node.index;
-    const to = receiver.index;
-    const count = network.nextCount(from, to);
-    const link = network.link(from, to);
-    kernel.fingerprint.mixPair(CODE.send ^ codec.hashA, codec.hashB + to);
-    const nowUs = kernel.nowUs;
-    const fate = network.isPlain(link)
-      ? undefined
-      : network.pass(link, from, to, count, body, nowUs);
-    const lost =
-      fate === undefined
-        ? network.befalls(link.lossProbability, from, to, PURPOSE.loss, count)
-          ? 'loss'
-          : undefined
-        : fate.lost;
-    const isDoubled =
-      fate?.isDoubled ?? network.befalls(link.duplicateProbability, from, to, PURPOSE.copy, count);
-    const arrives = fate?.corrupted === undefined ? body : this.#harmed(fate.corrupted);
-    const departUs = fate?.departUs ?? nowUs;
-    isShared ||= isDoubled;
-    const i = lost === undefined ? this.#deliver(link, to, count, departUs, arrives, isShared) : -1;
-    // A full queue or a rule drops both copies; random loss drops one.
-    const isCopied =
-      isDoubled && (lost === undefined || lost === 'loss') && network.hasRoom(link, from, to);
-    const copy = isCopied ? this.#deliver(link, to, count, departUs, arrives, true, true) : -1;
-    kernel.recording?.effect(
-      !isRepeat && lost === undefined && copy === -1 && arrives === body && fate?.rule === undefined
-        ? new PlainSend(receiver.id, body, i)
-        : {
-            do: 'send',
-            to: receiver.id,
-            message: isRepeat ? undefined : body,
-            same: isRepeat ? true : undefined,
-            i: lost === undefined ? i : undefined,
-            lost: lost === undefined ? undefined : true,
-            why: lost === 'loss' ? undefined : lost,
-            copy: copy === -1 ? undefined : copy,
-            corrupted: arrives === body ? undefined : arrives,
-            rule: fate?.rule,
-          },
-    );
-    kernel.acts?.push(
-      sentAct(kernel, node.id, receiver.id, body, lost !== undefined && copy === -1),
-    );
-  }
-
-  /** Copies a corrupted message, and mixes it into the fingerprint. */
-  #harmed(message: unknown): unknown {
-    const { codec, fingerprint } = this.#kernel;
-    const body = codec.take(message, 'message');
-    fingerprint.mixPair(CODE.corrupt ^ codec.hashA, codec.hashB);
-    return body;
-  }
-
-  /** Schedules one delivery of a message. @returns its index among the event's consequences */
-  #deliver(
-    link: Link,
-    to: number,
-    count: number,
-    departUs: number,
-    body: unknown,
-    isShared: boolean,
-    isCopy = false,
-  ): number {
-    const kernel = this.#kernel;
-    const { network } = kernel;
-    const from = this.#self.index;
-    const purpose = isCopy ? PURPOSE.copyDelay : PURPOSE.delay;
-    const dueUs = network.dueUs(link, from, to, purpose, count, departUs);
-    const event = kernel.consequence('message', dueUs, to);
-    event.from = from;
-    event.body = body;
-    event.shared = isShared;
-    if (link.maxQueued !== undefined) {
-      event.isQueued = true;
-      network.enqueue(from, to);
-    }
-    kernel.scheduler.add(event);
-    return event.index;
   }
 }
 

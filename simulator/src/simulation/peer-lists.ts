@@ -10,24 +10,31 @@ const MOST_NAMES = 4_000_000;
 export class PeerLists {
   readonly #nodes: readonly { readonly id: NodeId }[];
   #names: readonly NodeId[] | undefined;
-  readonly #kept = new Map<number, readonly NodeId[]>();
+  readonly #kept: (readonly NodeId[] | undefined)[];
+  #keptNames = 0;
   /** The latest list. A handler that reads its peers twice gets the same list. */
   #last: { readonly index: number; readonly list: readonly NodeId[] } | undefined;
 
   constructor(nodes: readonly { readonly id: NodeId }[]) {
     this.#nodes = nodes;
+    this.#kept = nodes.map(() => undefined);
   }
 
   /** @param index the index of the node whose peers are returned */
   of(index: number): readonly NodeId[] {
-    const kept = this.#kept.get(index);
-    if (kept !== undefined) return kept;
+    return this.#kept[index] ?? this.#make(index);
+  }
+
+  #make(index: number): readonly NodeId[] {
     if (this.#last?.index === index) return this.#last.list;
     // Not `map`: optimized, it makes an array that may have holes, and `toSpliced` then takes 25 times as long.
     this.#names ??= Array.from(this.#nodes, ({ id }) => id);
     const list = Object.freeze(this.#names.toSpliced(index, 1));
-    if ((this.#kept.size + 1) * list.length <= MOST_NAMES) this.#kept.set(index, list);
-    else this.#last = { index, list };
+    if (this.#keptNames + list.length > MOST_NAMES) this.#last = { index, list };
+    else {
+      this.#kept[index] = list;
+      this.#keptNames += list.length;
+    }
     return list;
   }
 }

@@ -263,32 +263,30 @@ export function createValueCodec(compile: Compile | undefined = compileHere): Va
     return true;
   }
 
-  return {
-    begin() {
+  // The hash is in plain fields. With getters, V8 would keep this object as a hash table.
+  const codec = {
+    hashA: 0,
+    hashB: 0,
+    begin(): void {
       run += 1;
     },
-    take(value, what) {
+    take(value: unknown, what: string): unknown {
       lanes[0] = 0x243f6a88;
       lanes[1] = 0x85a308d3;
-      depth = 0;
+      const isObject = typeof value === 'object' && value !== null && !Array.isArray(value);
+      depth = isObject ? 1 : 0;
       try {
-        if (typeof value === 'object' && value !== null && !Array.isArray(value)) {
-          depth = 1;
-          return takeObject(value as Record<string, unknown>);
-        }
-        return takeAny(value);
+        const copy = isObject ? takeObject(value as Record<string, unknown>) : takeAny(value);
+        codec.hashA = lanes[0];
+        codec.hashB = lanes[1];
+        return copy;
       } catch (error) {
         if (error !== REFUSED) throw error;
         throw explainRefusal(value, what, MAX_DEPTH);
       }
     },
-    get hashA() {
-      return lanes[0] as number;
-    },
-    get hashB() {
-      return lanes[1] as number;
-    },
   };
+  return codec;
 }
 
 /** Thrown by the fast pass, which keeps no path. `explainRefusal` then finds the path. */
