@@ -44,10 +44,13 @@ export function idChangeSearch(
     if (successor !== undefined && rival === undefined) return { holder, namesakes, successor };
     const earlier = namesakesWithOtherId(holder);
     if (nameOf(line) === nameOf(holder)) {
-      // A namesake with an email or a number of their own has moved to this row.
-      const hasMoved = earlier.some((one) => keepsIdentifier(one, holder));
-      const differs = hasOtherEmail(line, holder) || hasOtherNumbers(line, holder);
-      return hasMoved && !isKept && differs ? { holder, namesakes } : undefined;
+      // A namesake with an email of their own has moved to this row.
+      const hasMoved =
+        !isKept &&
+        hasOtherEmail(line, holder) &&
+        earlier.some((one) => keepsIdentifier(one, holder));
+      // A namesake may get the login and the email of a student who has left, but never their numbers.
+      return hasMoved || hasOtherNumbers(line, holder) ? { holder, namesakes } : undefined;
     }
     // The line's name is on another row now, or the holder's name was on another row before.
     const hasMovedName = isKept

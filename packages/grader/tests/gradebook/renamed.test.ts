@@ -51,3 +51,22 @@ test('a decision follows its student’s email, also if a person has named the s
   });
   expect(students[0]?.points).toBe(4);
 });
+
+test.each([
+  ['2002', 0, 1],
+  ['1001', 4, 0],
+])(
+  'a student with the name, login and email of a decision, and number %s, gets %i points',
+  (sisId, points, stranded) => {
+    const line = { id: 'wchen', name: 'Wei Chen', email: 'wchen@uni.example', sisId: '1001' };
+    const override = { kind: 'override', student: 'wchen', data: { points: 4 }, line } as const;
+    const made = book({
+      roster: [{ ...line, sisId }],
+      seen: [line],
+      handIns: [],
+      decisions: [decision(1, { ...override, hadRoster: true })],
+    });
+    expect(made.students[0]?.points).toBe(points);
+    expect(made.stranded).toHaveLength(stranded);
+  },
+);
