@@ -27,6 +27,9 @@ const ENDED: Readonly<Record<WhyEnded, string>> = {
   exit: 'the process with the code ended by itself during the test',
   flood: 'the code sent or saved more data in one run than allowed and was stopped',
   protocol: 'the process with the code sent invalid data and was stopped',
+  // The line itself may have the input of a hidden test.
+  'stray-line':
+    'the program wrote a line to its standard output that is no valid answer, and was stopped. That output is for answers alone; `netsplit test --bin` shows the line',
   closed: 'the code was stopped',
 };
 
@@ -38,7 +41,9 @@ export const CANNOT_COPY: Explanation = {
 
 /** Explains that the code's process ended during a test. */
 export function explainEnd(why: WhyEnded): Explanation {
-  return { why: why === 'closed' ? 'machine' : why, message: sentence(ENDED[why]) };
+  const message = sentence(ENDED[why]);
+  if (why === 'closed') return { why: 'machine', message };
+  return { why: why === 'stray-line' ? 'protocol' : why, message };
 }
 
 /** Why code cannot be loaded, for the student; undefined for an unexpected error. */

@@ -6,6 +6,7 @@ export type WhyEnded =
   | /** It ended by itself. */ 'exit'
   | /** It sent more data in one run than allowed. */ 'flood'
   | /** It sent invalid data. */ 'protocol'
+  | /** A program printed a line that is no answer. */ 'stray-line'
   | /** The grader closed it. */ 'closed';
 
 const SENTENCES: Readonly<Record<WhyEnded, string>> = {
@@ -15,6 +16,7 @@ const SENTENCES: Readonly<Record<WhyEnded, string>> = {
   exit: 'the process with the code ended by itself',
   flood: 'it sent more data in one run than allowed and was stopped',
   protocol: 'the process with the code sent invalid data and was stopped',
+  'stray-line': 'the program wrote a line that is no valid answer and was stopped',
   closed: 'the jail was closed',
 };
 

@@ -179,6 +179,15 @@ describe.skipIf(!canGrade('python'))('a program in the jail', () => {
     expect(message).toMatch(/node.py", line 1.*Read-only file system: 'debug.log'/s);
   });
 
+  test('that prints before it imports its library is told that its standard output is for answers', async () => {
+    const folder = await responding('1');
+    const main = join(folder, 'node.py');
+    writeFileSync(main, `print("starting", flush=True)\n${readFileSync(main, 'utf8')}`);
+    const { status, why, message } = await grade(folder);
+    expect({ status, why }).toEqual({ status: 'failed', why: 'protocol' });
+    expect(message).toContain('wrote a line to its standard output that is no valid answer');
+  });
+
   test('shares no variable between nodes, or across a crash', async () => {
     expect(await grade(await responding('shared.append(1) or len(shared)'))).toMatchObject({
       status: 'passed',

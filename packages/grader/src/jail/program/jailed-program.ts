@@ -155,7 +155,7 @@ export class JailedProgram {
         warden.kill();
         for (const fd of [toChild.write, fromChild.read]) closeSync(fd);
         // Every other reason is recorded before its process is closed.
-        this.#end('protocol');
+        this.#end('stray-line');
       },
     };
   }
