@@ -72,3 +72,18 @@ test('verify --record prints the error if a test cannot judge its mutant', async
     /B2 cannot judge never-asks-again: .*missing/,
   );
 });
+
+test('verify --record runs the tests again after a change of a data file that they read', async () => {
+  const lab = new LoneLab();
+  listCountedTest(lab);
+  const file = JSON.stringify(join(lab.dir, 'tests/data/verdict.txt'));
+  const reads = `process.getBuiltinModule('fs').readFileSync(${file}, 'utf8') === 'fail'`;
+  addCountedTest(lab, reads, 'the file says so');
+  const failureWith = async (data: string) => {
+    lab.write('tests/data/verdict.txt', data);
+    await lab.document(RECORD);
+    return JSON.parse(lab.read('mutants/failures.json')).mutants['never-asks-again'].fails.B2;
+  };
+  expect(await failureWith('pass')).toBeUndefined();
+  expect(await failureWith('fail')).toBe('expectation: the file says so');
+});

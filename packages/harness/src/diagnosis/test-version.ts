@@ -1,7 +1,7 @@
 import { build, transform } from 'esbuild';
 import { createHash } from 'node:crypto';
-import { existsSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { join, relative, resolve, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { allowSources } from '../subject/lab-file.ts';
 import type { LabTest } from '../testing/lab-test.ts';
@@ -16,10 +16,10 @@ export type TestLogic = Readonly<Record<string, string>>;
 const INDEX = 'tests/index.ts';
 const GIVEN = 'given.ts';
 
-/** Hashes a lab's tests and everything that they import from the lab, without comments. */
+/** Hashes a lab's tests, their data files and everything that they import from the lab, without comments. */
 export async function hashOfTests(labDir: string): Promise<string> {
-  const { texts } = await bundled(labDir, [INDEX]);
-  return hash(texts);
+  const { texts, modules } = await bundled(labDir, [INDEX]);
+  return hash([...texts, ...dataHashes(labDir, modules)]);
 }
 
 /** Hashes all that the lab gives to its students' code. The tests may import only a part of it. */
@@ -45,7 +45,10 @@ export async function versionWithLogic(
 ): Promise<{ readonly version: TestVersion; readonly logic: TestLogic }> {
   const modules = await definingModules(labDir, tests);
   const logic = Object.fromEntries(
-    modules.map(({ text }) => [hash([text]), hash(withoutSentences(text))]),
+    modules.map(({ text, data }) => [
+      hash([text, ...data]),
+      hash([...withoutSentences(text), ...data]),
+    ]),
   );
   return { version: versionOf(modules), logic };
 }
@@ -53,11 +56,13 @@ export async function versionWithLogic(
 interface DefiningModule {
   /** The module, bundled with all that it imports. */
   readonly text: string;
+  /** The hashes of the data files, which any module may read. */
+  readonly data: readonly string[];
   readonly ids: readonly string[];
 }
 
 function versionOf(modules: readonly DefiningModule[]): TestVersion {
-  return Object.fromEntries(modules.map(({ text, ids }) => [hash([text]), ids]));
+  return Object.fromEntries(modules.map(({ text, data, ids }) => [hash([text, ...data]), ids]));
 }
 
 async function definingModules(
@@ -65,6 +70,7 @@ async function definingModules(
   tests: readonly LabTest[],
 ): Promise<readonly DefiningModule[]> {
   const all = (await bundled(labDir, [INDEX])).modules.filter((path) => path.startsWith('tests/'));
+  const data = dataHashes(labDir, all);
   const { texts } = await bundled(labDir, all);
   const modules = all.map((path, index) => ({ path, text: texts[index] ?? '' }));
   // The shortest bundle that exports a test is of the module that defines it: modules that re-export the test contain it, too.
@@ -80,9 +86,23 @@ async function definingModules(
     const module = await load(path);
     const own = [...left].filter((test) => holds(module, test));
     for (const test of own) left.delete(test);
-    if (own.length > 0) defining.push({ text, ids: own.map(({ id }) => id) });
+    if (own.length > 0) defining.push({ text, data, ids: own.map(({ id }) => id) });
   }
   return defining;
+}
+
+/** A hash of each file in `tests/` that is neither code nor imported. A test may read it while it runs. */
+function dataHashes(labDir: string, imported: readonly string[]): readonly string[] {
+  return readdirSync(join(labDir, 'tests'), { recursive: true, withFileTypes: true })
+    .filter((entry) => entry.isFile())
+    .map(({ parentPath, name }) => relative(labDir, join(parentPath, name)).replaceAll(sep, '/'))
+    .filter((path) => !/\/\.|\.[cm]?[jt]s$|~$/.test(path) && !imported.includes(path))
+    .toSorted()
+    .map((path) => {
+      // A checkout on Windows may have other line endings.
+      const text = readFileSync(join(labDir, path), 'latin1').replaceAll('\r\n', '\n');
+      return hash([path, text]);
+    });
 }
 
 /** The tests of one version that are new or different in another. */
