@@ -73,3 +73,12 @@ describe('a trace that is broken', () => {
     expect(await number(page)).not.toBe(before);
   });
 });
+
+it('says so if the address names an event that the run lacks', async () => {
+  await page.goto(page.url().replace(/#.*|$/, '#n=9999'));
+  await page.reload();
+  await expect
+    .poll(() => page.getByRole('alert').innerText(), PATIENT)
+    .toContain('There is no event #9999: the run ends at #160.');
+  expect(await number(page)).toBe('#160');
+});

@@ -96,7 +96,12 @@ export class Session {
     const model = this.#modelOf(read);
     if (model === undefined) return;
     this.playback.pause();
+    const last = model.trace.events.at(-1)?.n ?? 0;
     batch(() => {
+      if (fork === undefined && n !== undefined && n > last) {
+        const message = `There is no event #${n}: the run ends at #${last}.`;
+        this.problems.value = [{ line: 0, message }, ...read.problems];
+      }
       this.fileName.value = fileName;
       this.runs.open(model, fileName ?? model.trace.header.lab ?? 'the run');
       this.cursor.value = n === undefined ? model.opening : cursor.toNumber(model, n);
