@@ -76,7 +76,7 @@ const UNAFFECTED_ROSTERS = hasChanged(
   'package-lock.json',
 )
   ? []
-  : ['packages/cli/tests/grade-{changed-ids,from,leavers,renumbered-rows}.test.ts'];
+  : ['packages/cli/tests/grade-{changed-ids,dry-run,from,leavers,renumbered-rows}.test.ts'];
 
 /** The tests of workspaces that `npm test` leaves out: those of instructors' and authors' tools and of other languages, and the slowest of the rest. */
 const THOROUGH = [

@@ -111,7 +111,7 @@ test('a new round says what it keeps and what it lacks', async () => {
   expect(await refusal('--round', 'three', '--from', 'one')).toContain('has begun without --from');
   expect(await refusal('--round', 'one', '--from', 'one')).toContain('one is the old one');
   expect(await refusal('--round', 'five', '--from', 'none')).toContain('There is no round none');
-  expect(await refusal('--round', 'five', '--from', 'one', '--dry-run')).toContain('--dry-run');
+  expect(await refusal('--from', 'one', '--one', 'd1/ada')).toContain('not go with --one');
 });
 
 test('a hand-in of another variant is graded if its download is named again with the right course', async () => {

@@ -136,10 +136,8 @@ export function define(command: Command, context: Context, finish: Finish): void
           '--languages and --unsafe-no-jail do not go together: programs are graded only in the jail.',
         );
       }
-      if (rest.from !== undefined && (one !== undefined || rest.dryRun === true)) {
-        throw new UsageError(
-          '--from needs the kept class, so it goes with neither --one nor --dry-run.',
-        );
+      if (rest.from !== undefined && one !== undefined) {
+        throw new UsageError('--from needs the kept class, so it does not go with --one.');
       }
       if (one !== undefined) {
         if (submissions.length > 0) {

@@ -1,9 +1,12 @@
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { withoutPassword } from './address.ts';
 import { hasEmbedded, openEmbedded } from './embedded.ts';
 import { lockFolder } from './lock.ts';
+import { needsMigration } from './schema.ts';
 import { type Database, openServer } from './sql.ts';
 import { ClassStore } from './store.ts';
+import { needsUpgrade } from './upgrade-embedded.ts';
 
 /** The place where a class is kept. */
 export type ClassPlace =
@@ -17,6 +20,16 @@ export class NoClass extends Error {
   override readonly name = 'InputError';
   readonly hint =
     'Name the folder that a class was graded into (--out), or its database (--database).';
+}
+
+/** An earlier version wrote this class, and it has not been converted yet. */
+export class OlderClass extends Error {
+  override readonly name = 'InputError';
+  readonly hint = 'Any other command converts it, such as: npx netsplit grade audit';
+
+  constructor() {
+    super('An earlier version of Netsplit wrote it, and a dry run converts nothing.');
+  }
 }
 
 /**
@@ -49,11 +62,49 @@ export async function openClass(
   }
 }
 
+/**
+ * Opens a class without creating or converting it. Undefined if none is kept at this place.
+ *
+ * @throws {OlderClass}
+ * @throws {ClassInUse}
+ * @throws {DatabaseUnavailable}
+ */
+export async function lookAtClass(place: ClassPlace): Promise<ClassStore | undefined> {
+  const database = 'url' in place ? await openServer(place.url) : await existingIn(place.out);
+  let store: ClassStore | undefined;
+  try {
+    if (database === undefined || (await isEmpty(database))) return undefined;
+    if (await needsMigration(database)) throw new OlderClass();
+    store = await ClassStore.open(database);
+    return store;
+  } finally {
+    if (store === undefined) await database?.close();
+  }
+}
+
+async function existingIn(out: string): Promise<Database | undefined> {
+  const folder = join(out, 'database');
+  if (!hasEmbedded(folder)) return undefined;
+  // A class without this folder is in the middle of its conversion.
+  if (!existsSync(folder) || needsUpgrade(folder)) throw new OlderClass();
+  const unlock = await lockFolder(out);
+  try {
+    return withUnlockOnClose(await openEmbedded(folder), unlock);
+  } catch (error) {
+    await unlock();
+    throw error;
+  }
+}
+
+async function isEmpty(database: Database): Promise<boolean> {
+  const [row] = await database.query(`select to_regnamespace('netsplit') is null as is_empty`);
+  return row?.['is_empty'] === true;
+}
+
 async function openOnServer(url: string, mustExist: boolean): Promise<ClassStore> {
   const database = await openServer(url);
   try {
-    const [row] = await database.query(`select to_regnamespace('netsplit') is null as is_empty`);
-    if (mustExist && row?.['is_empty'] === true)
+    if (mustExist && (await isEmpty(database)))
       throw new NoClass(`No class is kept in ${withoutPassword(url)}.`);
     return await ClassStore.open(database);
   } catch (error) {

@@ -69,7 +69,7 @@ export class AnotherRound extends Error {
 export async function openRound(store: ClassStore, given: RoundOptions): Promise<KeptRound> {
   const kept = await store.round(given.name);
   if (kept !== undefined) {
-    expectSame(kept, given, await termsOf(given, kept));
+    expectSameOptions(kept, given, await termsOf(given, kept));
     return kept;
   }
   const { from } = given;
@@ -191,7 +191,8 @@ export function expectSameLab({ round, settings }: KeptRound, labDir: string): v
 
 const CHANGED = 'the lab or the hidden tests have changed since';
 
-function expectSame(
+/** @throws {AnotherRound} if these options cannot continue the round */
+export function expectSameOptions(
   { round, settings }: KeptRound,
   { lab, labDir, seeds, runs, isExam, host = 'jail', name, languages }: RoundOptions,
   wanted: RoundTerms,

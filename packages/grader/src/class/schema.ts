@@ -1,4 +1,4 @@
-import type { Database } from './sql.ts';
+import type { Database, Sql } from './sql.ts';
 
 /** Key of the advisory lock that lets one process at a time change the schema. An arbitrary constant. */
 const MIGRATING = 7_205_001;
@@ -175,17 +175,25 @@ export async function migrate(database: Database, count = MIGRATIONS.length): Pr
       create schema if not exists netsplit;
       create table if not exists netsplit.migration (number integer primary key);
     `);
-    const [row] = await sql.query(
-      'select coalesce(max(number), 0) as done from netsplit.migration',
-    );
-    const done = Number(row?.['done']);
-    if (done > MIGRATIONS.length) throw new NewerDatabase();
+    const done = await migrationsDone(sql);
     for (const [at, script] of MIGRATIONS.slice(0, count).entries()) {
       if (at < done) continue;
       await sql.script(script);
       await sql.query('insert into netsplit.migration (number) values ($1)', [at + 1]);
     }
   });
+}
+
+/** Whether an earlier version wrote this class. @throws {NewerDatabase} */
+export async function needsMigration(sql: Sql): Promise<boolean> {
+  return (await migrationsDone(sql)) < MIGRATIONS.length;
+}
+
+async function migrationsDone(sql: Sql): Promise<number> {
+  const [row] = await sql.query('select coalesce(max(number), 0) as done from netsplit.migration');
+  const done = Number(row?.['done']);
+  if (done > MIGRATIONS.length) throw new NewerDatabase();
+  return done;
 }
 
 /** The database has the schema of a newer version. */

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { PGlite } from 'pglite-18';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
-import { checkAudit, GradingQueue, openClass } from '@netsplit/grader';
+import { checkAudit, GradingQueue, lookAtClass, OlderClass, openClass } from '@netsplit/grader';
 import { attribute } from '../../src/gradebook/attribution.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'netsplit-first-release-'));
@@ -72,4 +72,11 @@ test.each([
   } finally {
     await database.close();
   }
+});
+
+test('a look at a class of the first release does not convert it', async () => {
+  const out = join(root, 'looked at');
+  cpSync(RELEASED, join(out, 'database'), { recursive: true });
+  await expect(lookAtClass({ out })).rejects.toThrow(OlderClass);
+  expect(readFileSync(join(out, 'database/PG_VERSION'), 'utf8').trim()).toBe('18');
 });

@@ -86,8 +86,7 @@ export async function gradeTheClass(
     );
   }
   const wanted = await roundOptions(lab, options, seeds, context);
-  if (options.dryRun === true)
-    return dryRun(paths, lab, wanted, await withNotedRules(options, wanted.name, context), context);
+  if (options.dryRun === true) return dryRun(paths, lab, wanted, options, context);
 
   const place = placeOf(options, desk.cwd);
   if ('url' in place && options.round === undefined) {

@@ -3,7 +3,8 @@ import type { RoundOptions } from '@netsplit/grader';
 import { type Language, LANGUAGES } from '@netsplit/languages/language';
 import type { Context } from '../../command.ts';
 import { ExitCode } from '../../exit-code.ts';
-import { readRules, type RulesOptions } from './gradebook.ts';
+import { withNamedStudents } from './named-students.ts';
+import { plannedRound, type PlanOptions } from './planned-round.ts';
 import { otherTestsWarning } from './progress.ts';
 
 /** At most this many students without a hand-in are named. */
@@ -14,7 +15,7 @@ export async function dryRun(
   paths: readonly string[],
   lab: Lab,
   wanted: RoundOptions,
-  options: RulesOptions,
+  options: PlanOptions,
   context: Context,
 ): Promise<ExitCode> {
   const { terminal, desk } = context;
@@ -26,11 +27,10 @@ export async function dryRun(
     otherTestsCheck,
     passedOverWarning,
     takeInHandIn,
-    termsOf,
     variantProblem,
   } = await import('@netsplit/grader');
-  const { roster } = await readRules(options, context);
-  const { tests } = await termsOf(wanted);
+  const planned = await plannedRound(wanted, options, context);
+  const { roster, tests, refusal } = planned;
   const handout = desk.handoutOf(lab);
   const found = [];
   const inside = await findClass(paths, wanted.lab);
@@ -47,7 +47,11 @@ export async function dryRun(
     attempt: 1,
     submission: submission?.hash ?? '',
   }));
-  const matched = attribute(handIns, roster);
+  const all = [
+    ...planned.handIns,
+    ...withNamedStudents(handIns, { round: wanted }, planned.answers),
+  ];
+  const matched = attribute(all, roster, planned.seen);
   const unclaimed = new Map(matched.unclaimed.map(({ handIn, why }) => [handIn.path, why]));
   const owners = new Map(
     matched.parties.flatMap(({ members, handIns: theirs }) =>
@@ -60,7 +64,8 @@ export async function dryRun(
     const name = owners.get(path) ?? student;
     if (why !== undefined) terminal.say(yellow(`${desk.shown(path)} has no student: ${why}.`));
     const language = submission && languageOfSubmission(submission);
-    const doubt = refusedLanguage(language, wanted) ?? passedOverWarning(submission?.passedOver);
+    const doubt =
+      refusedLanguage(language, planned.languages) ?? passedOverWarning(submission?.passedOver);
     if (submission === undefined) terminal.say(yellow(`${name}: ${problem}`));
     else if (doubt !== undefined) terminal.say(yellow(`${name}: ${desk.shown(path)}; ${doubt}`));
     else if (why === undefined) terminal.say(`${name}: ${desk.shown(path)}`);
@@ -84,9 +89,12 @@ export async function dryRun(
   const failing =
     wanted.host === 'direct' ? [] : (await examineJail()).filter(({ holds }) => !holds);
   terminal.say();
+  if (planned.note !== undefined) terminal.say(planned.note);
   terminal.say(
     `Hand-ins: ${found.length}. Different solutions: ${codes}. Tests: ${tests.length}. Nothing was run or written.`,
   );
+  if (refusal !== undefined)
+    terminal.say(yellow(`The command would refuse this. ${refusal.message}\n${refusal.hint}`));
   for (const { what, found: why } of failing) {
     terminal.say(
       yellow(`This machine cannot grade: ${what} (${why}). See npx netsplit doctor --grading`),
@@ -105,6 +113,7 @@ export async function dryRun(
     })),
     leftOut: inside.leftOut,
     otherTests,
+    refusal: refusal?.message,
     canJail: failing.length === 0,
   });
   return ExitCode.ok;
@@ -112,7 +121,7 @@ export async function dryRun(
 
 function refusedLanguage(
   language: Language | undefined,
-  { languages = [] }: RoundOptions,
+  languages: readonly Language[],
 ): string | undefined {
   if (language === undefined || languages.includes(language)) return undefined;
   return `a program in ${LANGUAGES[language].title} gets 0 points, unless its round begins with --languages ${language}`;

@@ -47,7 +47,7 @@ export async function storeNamedStudents(
 /** The hand-ins of a round as they would be with these lines. */
 export function withNamedStudents<Kept extends HandIn>(
   handIns: readonly Kept[],
-  { round }: KeptRound,
+  { round }: { readonly round: { readonly name: string } },
   lines: readonly Whose[],
 ): readonly Kept[] {
   const own = lines.filter((line) => (line.round ?? round.name) === round.name);
