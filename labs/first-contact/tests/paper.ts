@@ -7,6 +7,15 @@ import { type Asked, type Exchange, pageOf, shown } from './exchange.ts';
 
 /** Expects that each of these lines is printed on exactly one page, and that its answer names that page. */
 export function expectPrintedOnce(cluster: Exchange, ...lines: readonly Asked[]): void {
+  expectOnePageEach(cluster, lines, undefined);
+}
+
+/** Like {@link expectPrintedOnce}, for a scene that has its own advice on a line that is printed again. */
+export function expectOnePageEach(
+  cluster: Exchange,
+  lines: readonly Asked[],
+  adviceOnSecondPage: string | undefined,
+): void {
   for (const operation of lines) {
     const { node, request } = operation;
     if (request.kind !== 'print') continue;
@@ -30,7 +39,7 @@ export function expectPrintedOnce(cluster: Exchange, ...lines: readonly Asked[])
       `'${request.line}' of ${node} was printed ${pages.length} times, on pages ` +
         `${pages.map(({ data }) => data.page).join(', ')}: one request, one effect`,
       second,
-      adviceOnTwoReplies(cluster, first?.event, second?.event) ?? oddField,
+      adviceOnTwoReplies(cluster, first?.event, second?.event) ?? oddField ?? adviceOnSecondPage,
     );
     cluster.expect(
       pageOf(operation) === page,

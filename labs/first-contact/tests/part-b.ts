@@ -2,11 +2,7 @@ import { explained, explainedStops, type LabTest, labTest, type Subject } from '
 import type { FirstContact } from '../contract.ts';
 import { SERVER } from '../given.ts';
 import { bareResponse } from './causes/bare-response.ts';
-import {
-  firstRequestIsDropped,
-  retryConfirmsItself,
-  smallestOfNone,
-} from './causes/confirmations.ts';
+import { firstRequestIsDropped, smallestOfNone } from './causes/confirmations.ts';
 import {
   beginsAnewEachTime,
   printedTwiceAtOnce,
@@ -16,6 +12,7 @@ import { replyGoesToAnother } from './causes/fruitless-retries.ts';
 import { kindHasNoResponse, takenForAnEcho } from './causes/missing-values.ts';
 import { printedAgainForAText } from './causes/number-as-text.ts';
 import { forgotTheNumberToo, oldCopyHasNoAnswer } from './causes/old-copies.ts';
+import { confirmedAnOpenLine, nothingWasConfirmed } from './causes/open-line.ts';
 import { answersTheLatestPage, answerWentToAnotherLine } from './causes/other-pages.ts';
 import {
   copiesTookPages,
@@ -24,6 +21,7 @@ import {
   printedAgainAfterAnother,
   whyPrintedAgain,
 } from './causes/remembered-answers.ts';
+import { clientStoppedAsking } from './causes/silent-client.ts';
 import { overtakenLineIsDropped } from './causes/skipped-lines.ts';
 import {
   ANSWER_WITHIN_MS,
@@ -40,9 +38,10 @@ import { anAnswerNamesItsPage } from './invariants.ts';
 import { expectPrintedOnce } from './paper.ts';
 import { expectAnyLine } from './part-b/any-line.ts';
 import { memoryStaysBounded } from './part-b/bounded-memory.ts';
-import { expectClientsKeptApart } from './part-b/forgetting.ts';
+import { expectClientsKeptApart, expectEightBelowFifteen } from './part-b/forgetting.ts';
 import { expectIdleClientKnown } from './part-b/idle-client.ts';
 import { anAnswerIsKeptWhileItMayBeNeeded } from './part-b/needed-answers.ts';
+import { expectNumberNeverLowered } from './part-b/old-confirmation.ts';
 import { expectNoPageFor } from './part-b/pages.ts';
 import {
   allIsForgottenInTheEnd,
@@ -203,6 +202,8 @@ const anOldCopyIsNotANewRequest = labTest<FirstContact>({
     await cluster.runFor(3100);
     expectPrintedOnce(cluster, ...lines);
     await expectIdleClientKnown(subject);
+    await expectNumberNeverLowered(subject);
+    await expectEightBelowFifteen(subject);
   },
 });
 
@@ -233,7 +234,13 @@ export const partB: readonly LabTest[] = [
     answerWentToAnotherLine,
   ),
   aLateReplyAnswersNothingElse,
-  ...explained([anAnswerIsKeptWhileItMayBeNeeded], overtakenLineIsDropped, retryConfirmsItself),
+  ...explained(
+    [anAnswerIsKeptWhileItMayBeNeeded],
+    clientStoppedAsking,
+    overtakenLineIsDropped,
+    confirmedAnOpenLine,
+    nothingWasConfirmed,
+  ),
   ...explainedStops([anOldCopyIsNotANewRequest], oldCopyHasNoAnswer),
   ...explained([memoryStaysBounded], neverDeletes),
   eachRequestTakesEffectOnce,

@@ -3,7 +3,7 @@
 import type { Explainer, StopExplainer } from '@netsplit/harness';
 import type { FirstContact } from '../../contract.ts';
 import { SERVER } from '../../given.ts';
-import { numbersOf, risingFields } from './message-fields.ts';
+import { numbersOf } from './message-fields.ts';
 
 /** Finds a client that tried to send Infinity after all its earlier requests were answered. */
 export const smallestOfNone: StopExplainer<FirstContact> = (cluster, violation) => {
@@ -35,24 +35,5 @@ export const firstRequestIsDropped: Explainer<FirstContact> = (cluster, { kind }
     advice:
       "Give 'print' a case in the server. If it has one, check these numbers. c1 has no answer yet, so it must confirm none: it reports its smallest open number, not its next one. " +
       'The server drops only the numbers below that, and both ends begin with the same number.',
-  };
-};
-
-/** Finds a first line that is on paper and has no answer, and whose retries carry a number that has risen since. */
-export const retryConfirmsItself: Explainer<FirstContact> = (cluster, { kind, advice }) => {
-  const [first] = cluster.delivered(({ node }) => node === SERVER);
-  const [open, another] = cluster.operations.filter(({ answered }) => !answered);
-  if (kind !== 'stalled' || advice !== undefined || first === undefined) return undefined;
-  if (open !== cluster.operations[0] || another !== undefined) return undefined;
-  if (cluster.outputs('printed')[0]?.event !== first.event) return undefined;
-  // Only the first line is open, so the last message of c1 is its retry.
-  const last = cluster.delivered(({ node }) => node === SERVER).at(-1);
-  const rising = risingFields(first.message, last?.message);
-  if (last === undefined || rising.length !== 1) return undefined;
-  if (cluster.sent(({ event }) => event === last.event).length > 0) return undefined;
-  return {
-    sentence: `Only the first line has no answer, and its retries differ from its first attempt: ${rising.join(', ')}`,
-    advice:
-      'If that number confirms answers, it must not rise while the first request is open. Let c1 report its smallest open number: not its latest one, and no count of answers.',
   };
 };

@@ -12,12 +12,27 @@ const LONGER_SILENCE_MS = 30 * 60_000;
 /** With a twentieth of a millisecond, that takes six hours. */
 const LONGEST_SILENCE_MS = 16 * LONGER_SILENCE_MS;
 
-/** Whether c1 tried less often in the last third of a long silence than in the third before. Only such a client gets a longer run. */
+/** A pause that grows by a fiftieth of a millisecond passes its limit after fewer events than this. */
+const MOST_EVENTS = 150_000;
+
+/** Whether the pauses of c1 still grow at the end of a long silence, and a longer run is cheap enough. Only such a client gets one. */
 export function isSlowingDown(cluster: Exchange): boolean {
+  const [middle, last] = [pausesIn(cluster, 1), pausesIn(cluster, 2)];
+  if (last.length < 0.9 * middle.length && cluster.nowMs < LONGEST_SILENCE_MS) return true;
+  // A small step hardly changes the number of attempts. But without chance, each late pause is longer than an earlier one.
+  const [earlierMs = Infinity] = middle;
+  const [laterMs = 0] = last;
+  const isGrowing = laterMs > earlierMs && last.every((pauseMs) => pauseMs >= laterMs);
+  return isGrowing && cluster.eventCount < MOST_EVENTS;
+}
+
+/** The pauses of c1 that ended in a third of the run: 0, 1 or 2. */
+function pausesIn(cluster: Exchange, third: number): readonly number[] {
   const thirdMs = cluster.nowMs / 3;
-  const attemptsIn = (third: number): number =>
-    cluster.sent(({ node, atMs }) => node === 'c1' && Math.floor(atMs / thirdMs) === third).length;
-  return attemptsIn(2) < 0.9 * attemptsIn(1);
+  const attempts = cluster.sent(({ node }) => node === 'c1');
+  return attempts.flatMap(({ atMs }, at) =>
+    Math.floor(atMs / thirdMs) === third ? [atMs - (attempts[at - 1]?.atMs ?? 0)] : [],
+  );
 }
 
 /** Fails a client whose pause grows by a small step with each attempt, and has no limit. */
@@ -29,7 +44,7 @@ export async function expectGrowthToEnd(subject: Subject<FirstContact>): Promise
   cluster.request('c1', { kind: 'echo', text: 'hello' });
   await cluster.runFor(LONGER_SILENCE_MS);
   expectPausesLimited(cluster);
-  while (cluster.nowMs < LONGEST_SILENCE_MS && isSlowingDown(cluster)) {
+  while (isSlowingDown(cluster)) {
     await cluster.runFor(cluster.nowMs);
     expectPausesLimited(cluster);
   }

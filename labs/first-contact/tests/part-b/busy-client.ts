@@ -23,6 +23,12 @@ export const aBusyClientConfirms = labTest<FirstContact>({
       await answered(cluster, 'a line is answered while the next one is open', older);
       older = newer;
     }
+    cluster.expect(
+      cluster.outputs('remembers').some(({ data }) => data.answers > 0),
+      `${SERVER} never said that it remembers an answer, so the test cannot see whether it forgets one`,
+      cluster.outputs('printed')[0],
+      "First make B7 pass: the server says how many answers it keeps with output('remembers', { answers }).",
+    );
     const over = cluster.outputs('remembers').find(({ data }) => data.answers > MOST_WHILE_BUSY);
     cluster.expect(
       over === undefined,

@@ -4,16 +4,11 @@ import type { Subject } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { FirstContact } from '../../contract.ts';
 import { SERVER } from '../../given.ts';
-import {
-  ANSWER_WITHIN_MS,
-  ask,
-  exchange,
-  silence,
-  type Asked,
-  type Exchange,
-} from '../exchange.ts';
-import { expectPrintedOnce } from '../paper.ts';
-import { forgotTooEarly } from '../causes/stalls.ts';
+import { ask, exchange, silence, slowness, type Exchange } from '../exchange.ts';
+import { expectEachOnce } from './each-once.ts';
+
+/** Twice the longest pause between two attempts, so a retry overtakes the first message. */
+const LATE_MS = 3000;
 
 /** Fails a server that applies what one client has confirmed to the requests of another. */
 export async function expectClientsKeptApart(subject: Subject<FirstContact>): Promise<void> {
@@ -37,23 +32,63 @@ export async function expectClientsKeptApart(subject: Subject<FirstContact>): Pr
   );
 }
 
+/** Fails a server that deletes more answers than a confirmation names. All numbers have one digit here. */
+export async function expectUnconfirmedAnswersKept(subject: Subject<FirstContact>): Promise<void> {
+  await expectThreeAnswersKept(
+    subject,
+    2,
+    'c1 had had the answer to line 2, and lacked the next three. Check that the server deletes only the answers below the number that the ' +
+      'client reports, and keeps the others. Then check that the client reports its smallest open number.',
+  );
+}
+
 /** Fails code that sorts or compares numbers as text. The numbers 9 and 10 are open, whether a client begins at 0 or at 1. */
 export async function expectNineBeforeTen(subject: Subject<FirstContact>): Promise<void> {
+  await expectThreeAnswersKept(
+    subject,
+    8,
+    'The same run passed with smaller numbers. Check the number that the client reports (its smallest open one), and which answers the ' +
+      "server deletes. Does one of them sort or compare numbers as text? As text, '10' comes before '9'.",
+  );
+}
+
+/** Fails a server that tells old from new by comparing numbers as text. A copy of line 8 comes when line 15 is answered. */
+export async function expectEightBelowFifteen(subject: Subject<FirstContact>): Promise<void> {
   const cluster = exchange(subject);
   await printInTurn(cluster, 'c1', 7);
-  cluster.request('c1', { kind: 'print', line: 'line 8' });
+  cluster.inject({ ...slowness('c1', SERVER, LATE_MS, 12), atMs: cluster.nowMs });
+  for (let number = 8; number <= 15; number++)
+    await ask(cluster, 'c1', { kind: 'print', line: `line ${number}` });
+  await cluster.runFor(LATE_MS);
+  await expectEachOnce(
+    cluster,
+    cluster.operations,
+    'the first message for line 8 came late',
+    'The server dropped an old copy of the first line, and not this one. Check how it compares the number of a request with the number ' +
+      "that it keeps: as text, '8' comes after '15'.",
+  );
+}
+
+/** c1 gets the answers up to the line `last`, and the replies to the next three lines are lost. */
+async function expectThreeAnswersKept(
+  subject: Subject<FirstContact>,
+  last: number,
+  advice: string,
+): Promise<void> {
+  const cluster = exchange(subject);
+  await printInTurn(cluster, 'c1', last - 1);
+  cluster.request('c1', { kind: 'print', line: `line ${last}` });
   await cluster.runFor(2);
-  for (const number of [9, 10, 11])
+  for (const number of [last + 1, last + 2, last + 3])
     cluster.request('c1', { kind: 'print', line: `line ${number}` });
-  // The reply to line 8 has left the server by then. The three others are lost.
+  // The reply to the line `last` has left the server by then. The three others are lost.
   await cluster.runFor(4);
   cluster.inject({ ...silence(SERVER, 'c1', 2), atMs: cluster.nowMs });
   await expectEachOnce(
     cluster,
     cluster.operations,
-    'the replies to the lines 9, 10 and 11 were lost',
-    'Check the number that the client reports (its smallest open one), and which answers the server deletes. Does one of them ' +
-      "sort or compare numbers as text? As text, '10' comes before '9'.",
+    `the replies to the lines ${last + 1}, ${last + 2} and ${last + 3} were lost`,
+    advice,
   );
 }
 
@@ -61,28 +96,4 @@ async function printInTurn(cluster: Exchange, client: NodeId, lines: number): Pr
   for (let number = 1; number <= lines; number++) {
     await ask(cluster, client, { kind: 'print', line: `line ${number}` });
   }
-}
-
-/** Runs until these lines are answered, and expects each on one page. `sentence` says what the test did to them. */
-async function expectEachOnce(
-  cluster: Exchange,
-  lines: readonly Asked[],
-  sentence: string,
-  advice: string,
-): Promise<void> {
-  for (const operation of lines) {
-    await cluster.runUntil(() => operation.answered, {
-      withinMs: ANSWER_WITHIN_MS,
-      what: 'each line is answered',
-      cause: () => ({
-        sentence: `${operation.id} waits: ${sentence}`,
-        at:
-          forgotTooEarly(cluster)?.at ??
-          cluster.delivered(({ from }) => from === operation.node).at(-1) ??
-          operation,
-        advice,
-      }),
-    });
-  }
-  expectPrintedOnce(cluster, ...lines);
 }

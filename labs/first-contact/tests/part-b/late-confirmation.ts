@@ -3,18 +3,9 @@
 import type { Subject } from '@netsplit/harness';
 import type { FirstContact } from '../../contract.ts';
 import { SERVER } from '../../given.ts';
-import { forgotTooEarly } from '../causes/stalls.ts';
-import {
-  ANSWER_WITHIN_MS,
-  answered,
-  ask,
-  exchange,
-  pageOf,
-  shown,
-  silence,
-  slowness,
-} from '../exchange.ts';
+import { answered, ask, exchange, pageOf, shown, silence, slowness } from '../exchange.ts';
 import { expectPrintedOnce } from '../paper.ts';
+import { expectEachOnce } from './each-once.ts';
 
 /** A client may take a second to confirm an answer. */
 const IDLE_MS = 1100;
@@ -32,21 +23,12 @@ export async function expectALateConfirmationDoesNoHarm(
   const second = cluster.request('c1', { kind: 'print', line: 'two' });
   await cluster.runFor(LATE_MS);
   cluster.heal();
-  await cluster.runUntil(() => second.answered, {
-    withinMs: ANSWER_WITHIN_MS,
-    what: 'a line is answered when the replies come through again',
-    cause: () => {
-      const forgot = forgotTooEarly(cluster);
-      return (
-        forgot && {
-          ...forgot,
-          advice:
-            'Delete only the answers that a confirmation names. "I have all my answers" is not enough: that message may arrive after the next request.',
-        }
-      );
-    },
-  });
-  expectPrintedOnce(cluster, first, second);
+  await expectEachOnce(
+    cluster,
+    [first, second],
+    'its reply was lost, and what c1 had sent before it came late',
+    'Delete only the answers that a confirmation names. "I have all my answers" is not enough: that message may arrive after the next request.',
+  );
 }
 
 /**

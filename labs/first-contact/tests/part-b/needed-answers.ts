@@ -1,10 +1,9 @@
 import { labTest, type Subject } from '@netsplit/harness';
 import type { FirstContact } from '../../contract.ts';
 import { SERVER } from '../../given.ts';
-import { firstAnswerIsGone } from '../causes/stalls.ts';
+import { firstAnswerIsGone, forgotTooEarly } from '../causes/stalls.ts';
 import {
   ANSWER_WITHIN_MS,
-  answered,
   answeredInTurn,
   ask,
   type Asked,
@@ -16,7 +15,8 @@ import {
   silence,
 } from '../exchange.ts';
 import { expectPrintedOnce } from '../paper.ts';
-import { expectNineBeforeTen } from './forgetting.ts';
+import { expectEachOnce } from './each-once.ts';
+import { expectNineBeforeTen, expectUnconfirmedAnswersKept } from './forgetting.ts';
 import {
   expectALateConfirmationDoesNoHarm,
   expectAnOldCopyGetsItsOwnAnswer,
@@ -42,23 +42,28 @@ export const anAnswerIsKeptWhileItMayBeNeeded = labTest<FirstContact>({
     'open. Only the client knows which answers arrived, so let it say so: all below its first open ' +
     'request, and no more. If the client does that, look at the server: it deletes only the answers below that number, and keeps the others.',
   run: async (subject) => {
-    // Only the first reply is lost. The client makes many more requests before it can repeat the first.
-    const cluster = exchange(subject, { faults: [silence(SERVER, 'c1', 12)] });
-    const first = cluster.request('c1', { kind: 'print', line: 'first' });
-    await cluster.runFor(13);
-    const second = cluster.request('c1', { kind: 'print', line: 'second' });
-    await cluster.runFor(1);
-    const others = Array.from({ length: MANY }, (_, index) =>
-      cluster.request('c1', { kind: 'print', line: `line ${index + 3}` }),
-    );
-    await answeredInTurn(cluster, 'each line is answered');
-    expectPrintedOnce(cluster, first, second, ...others);
+    // The short run comes first: a mistake that shows only in the long one is a limit.
+    await afterALostReply(subject, 3);
+    const cluster = await afterALostReply(subject, MANY + 2, KEEP_MORE_THAN_A_FEW);
     // No reply reaches the client for a minute. The server must not forget an answer because it is old.
     cluster.cutOneWay(SERVER, 'c1');
     const late = cluster.request('c1', { kind: 'print', line: 'answered after a minute' });
     await cluster.runFor(60_000);
     cluster.heal();
-    await answered(cluster, 'a line is answered when the replies come through again', late);
+    await cluster.runUntil(() => late.answered, {
+      withinMs: ANSWER_WITHIN_MS,
+      what: 'a line is answered when the replies come through again',
+      cause: () => {
+        const effect = cluster.outputs('printed')[MANY + 2];
+        return (
+          effect && {
+            sentence: `${SERVER} printed it at #${effect.event}, and no reply reached c1 for a minute`,
+            at: forgotTooEarly(cluster)?.at ?? effect,
+            advice: KEEP_HOWEVER_OLD,
+          }
+        );
+      },
+    });
     const [once, again] = cluster.outputs('printed').slice(MANY + 2);
     const [copy] = cluster.delivered(
       ({ node, event }) => node === SERVER && event > (once?.event ?? 0),
@@ -69,9 +74,10 @@ export const anAnswerIsKeptWhileItMayBeNeeded = labTest<FirstContact>({
       again,
       copy?.event === again?.event
         ? `The first copy was printed again, and ${MANY + 2} requests came before this one. If B1 passes, look for code that works only for small numbers: it compares numbers as text, reads one digit of a key, or has room for only so many answers.`
-        : 'The server keeps an answer until its client says that it has it, however old the answer is and however often it was sent. Look for a limit on the time or on the number of copies.',
+        : KEEP_HOWEVER_OLD,
     );
     expectPrintedOnce(cluster, late);
+    await expectUnconfirmedAnswersKept(subject);
     await expectNineBeforeTen(subject);
     await expectHundredsKept(subject);
     await expectAThousandKept(subject);
@@ -84,6 +90,34 @@ export const anAnswerIsKeptWhileItMayBeNeeded = labTest<FirstContact>({
 const KEEP_HOWEVER_MANY =
   'Keep an answer until its client has it, however many come after it. Look for a limit in the server or the client: ' +
   'a list that drops an entry when it is full, or a number that begins again.';
+
+const KEEP_MORE_THAN_A_FEW = `The same run passed with three lines. ${KEEP_HOWEVER_MANY} If there is none, look for numbers that are compared as text.`;
+
+const KEEP_HOWEVER_OLD =
+  'The server keeps an answer until its client says that it has it, however old the answer is and however often it was sent. ' +
+  'Look for a limit on the time or on the number of copies.';
+
+/** Only the first reply is lost. The client gets the answers to all other lines before it can repeat the first. */
+async function afterALostReply(
+  subject: Subject<FirstContact>,
+  lines: number,
+  advice?: string,
+): Promise<Exchange> {
+  const cluster = exchange(subject, { faults: [silence(SERVER, 'c1', 12)] });
+  cluster.request('c1', { kind: 'print', line: 'first' });
+  await cluster.runFor(13);
+  cluster.request('c1', { kind: 'print', line: 'second' });
+  await cluster.runFor(1);
+  for (let number = 3; number <= lines; number++)
+    cluster.request('c1', { kind: 'print', line: `line ${number}` });
+  await expectEachOnce(
+    cluster,
+    cluster.operations,
+    `c1 asked for ${lines} lines, and the reply to the first was lost`,
+    advice,
+  );
+  return cluster;
+}
 
 /** Fails a client or a server that has room for only so many requests or answers. */
 async function expectHundredsKept(subject: Subject<FirstContact>): Promise<void> {

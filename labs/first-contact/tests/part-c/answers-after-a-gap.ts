@@ -6,6 +6,7 @@ import { SERVER } from '../../given.ts';
 import { ANSWER_WITHIN_MS, answeredInTurn, exchange, silence } from '../exchange.ts';
 import { lastingExcess } from '../kept-answers.ts';
 import { MOST_REMEMBERED } from '../memory.ts';
+import { expectCountWhileARequestWaits } from './count-while-waiting.ts';
 
 export const eachStoredAnswerIsTold = labTest<FirstContact>({
   id: 'C8',
@@ -41,6 +42,7 @@ export const eachStoredAnswerIsTold = labTest<FirstContact>({
       "A request that waits for its turn has no answer yet. Count only the answers for output('remembers', { answers }).",
     );
     await expectAnEarlyRequestToConfirm(subject);
+    await expectCountWhileARequestWaits(subject);
   },
 });
 

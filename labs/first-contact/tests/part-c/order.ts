@@ -3,6 +3,7 @@ import type { FirstContact, Request } from '../../contract.ts';
 import { SERVER } from '../../given.ts';
 import { LONGEST_PAUSE_MS } from '../causes/long-timer.ts';
 import {
+  ANSWER_WITHIN_MS,
   answered,
   answeredInTurn,
   exchange,
@@ -27,6 +28,9 @@ const LONG_QUEUE = 140;
 
 /** More retries than programs commonly wait for: 20, 50 or 100. */
 const LOST_RETRIES = 120;
+
+const WAIT_THROUGH_COPIES =
+  'The server never skips a missing number, however often a later request comes: each retry of the missing one may be lost, and the client sends it again.';
 
 export const requestsKeepTheirOrder = labTest<FirstContact>({
   id: 'C2',
@@ -76,6 +80,7 @@ export const requestsKeepTheirOrder = labTest<FirstContact>({
     await expectStopAtSecondGap(subject);
     await expectNoLaterAdditionShown(subject);
     await expectWaitThroughCopies(subject);
+    await expectWaitThroughRounds(subject);
   },
 });
 
@@ -144,10 +149,29 @@ async function expectWaitThroughCopies(subject: Subject<FirstContact>): Promise<
     await cluster.runFor(Math.ceil(timer.atMs - cluster.nowMs));
     attempt = cluster.acts.findLast((act) => act.kind === 'timer' && act.name === timer.name);
   }
-  await expectEffectsInOrder(
-    cluster,
-    'The server never skips a missing number, however often a later request comes: each retry of the missing one may be lost, and the client sends it again.',
-  );
+  await expectEffectsInOrder(cluster, WAIT_THROUGH_COPIES);
+}
+
+/** The same for a client that repeats all its requests at once. The link loses the first message of each round. */
+async function expectWaitThroughRounds(subject: Subject<FirstContact>): Promise<void> {
+  const cluster = exchange(subject, { maxEvents: MANY_EVENTS });
+  const loseTheNext = (): void =>
+    cluster.inject({ kind: 'rule', atMs: cluster.nowMs, from: 'c1', nth: 1, verdict: 'drop' });
+  const attempts = (): number => cluster.sent(({ node }) => node === 'c1').length;
+  const hasAdded = (): boolean => cluster.outputs('added').length > 0;
+  loseTheNext();
+  for (const amount of [1, 2]) cluster.request('c1', add('apples', amount));
+  for (let lost = 0; lost < LOST_RETRIES && !hasAdded(); lost++) {
+    const before = attempts();
+    await cluster.runUntil(() => attempts() > before || hasAdded(), {
+      withinMs: ANSWER_WITHIN_MS,
+      what: 'c1 sends a lost request again',
+    });
+    // Each request may have a timer of its own for the same moment.
+    await cluster.runFor(1);
+    loseTheNext();
+  }
+  await expectEffectsInOrder(cluster, WAIT_THROUGH_COPIES);
 }
 
 /** Fails a server that performs all waiting requests when the first of two missing ones arrives. */
