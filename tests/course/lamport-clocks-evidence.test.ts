@@ -40,6 +40,14 @@ test.each<readonly [id: string, says: string, edits: readonly Edit[]]>([
   ],
   [
     'B4',
+    'p2 replied with the number of that text',
+    [
+      ['endpoint.ts', ACKNOWLEDGE, "this.send(from, { kind: 'ack', below: number });"],
+      ['endpoint.ts', 'number >= below', 'number !== below'],
+    ],
+  ],
+  [
+    'B4',
     'p2 has never replied',
     [
       ['endpoint.ts', ACKNOWLEDGE, ''],

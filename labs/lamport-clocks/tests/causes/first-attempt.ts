@@ -1,6 +1,6 @@
 // Part B: explains why a text is not delivered, by what became of the messages that were sent for it.
 
-import type { Cluster, RequestedAct, StallCause } from '@netsplit/harness';
+import type { Cluster, DeliveredAct, RequestedAct, StallCause } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { FifoLinks } from '../../contract.ts';
 
@@ -12,6 +12,8 @@ const PASSED_OVER =
   'Compare the number in that message with the one that the receiver waited for. Both ends have to begin with the same number. The sender counts for each receiver. The receiver counts for each sender, apart from the texts that it sends itself.';
 const EARLY_AND_FORGOTTEN =
   'If the receiver keeps texts that come early: after each delivery, look for the next number among them, in a loop, and keep those behind the next gap. As texts, 10 sorts before 2. If it throws them away, it must not confirm them, and the sender has to keep each text until its own number is confirmed.';
+const CONFIRMED_EARLY =
+  'A sender forgets a text that is confirmed, so a receiver must not confirm an early text that it throws away. If your receiver keeps early texts: after each delivery, look for the next number among them, in a loop, and keep those behind the next gap. As texts, 10 sorts before 2.';
 const NEVER_CONFIRMED =
   'Nothing has confirmed this text, so the sender has to send it again. Keep each text, and set a timer for its receiver. When that fires, send what is not confirmed, and set it again.';
 const RETRY_IGNORED =
@@ -54,7 +56,13 @@ export function whatBecameOf(
         advice: NEVER_CONFIRMED,
       };
     }
-    return { sentence, at: arrival, advice: EARLY_AND_FORGOTTEN };
+    const confirmed = replyWithItsNumber(cluster, arrival);
+    if (confirmed === undefined) return { sentence, at: arrival, advice: EARLY_AND_FORGOTTEN };
+    return {
+      sentence: `${sentence}. ${to} replied with the number of that text, and ${from} got that reply at #${confirmed.event}`,
+      at: arrival,
+      advice: CONFIRMED_EARLY,
+    };
   }
   const timers = new Set(cluster.acts.flatMap((act) => (act.kind === 'timer' ? [act.event] : [])));
   const retry = arrivals.find(
@@ -80,6 +88,22 @@ export function arrivedInItsTurn(
   if (previous !== undefined && previous.event >= at.event) return undefined;
   const sentence = `The message that ${from} sent for '${text}' at #${event} had arrived at #${at.event}, and ${to} did not deliver it`;
   return { sentence, at, advice: PASSED_OVER };
+}
+
+/** The arrival of a reply that repeats the only number in a message. */
+function replyWithItsNumber(
+  cluster: Cluster<FifoLinks>,
+  { event, from, message }: DeliveredAct<FifoLinks>,
+): DeliveredAct<FifoLinks> | undefined {
+  const [number, another] = numbersIn(message);
+  if (number === undefined || another !== undefined) return undefined;
+  return cluster.delivered(
+    (act) => act.sentBy === event && act.node === from && numbersIn(act.message).includes(number),
+  )[0];
+}
+
+function numbersIn(message: unknown): number[] {
+  return Object.values(message ?? {}).filter((value) => typeof value === 'number');
 }
 
 /** The event of an earlier request whose first message differs from that of this request only in its text. */
