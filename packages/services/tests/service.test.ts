@@ -1,6 +1,6 @@
 // Async code runs within a simulation as it does in Node.js, in virtual time.
 import { TraceText, TraceWriter } from '@netsplit/simulator';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { running, serviceOf } from './service-in.ts';
 
 const HERE = `import { here } from '@netsplit/services/here';\nconst say = (data) => here.output('said', data);\n`;
@@ -191,6 +191,21 @@ describe('an async service', () => {
     expect(() => running(service).simulation.runFor(1)).toThrow('a promise of Node.js itself');
     // Vitest fails for a rejection that nobody has handled by then.
     await new Promise(setImmediate);
+  });
+
+  test.each([
+    ['fulfils', `await new Promise((resolve) => new Blob(['a']).text().then(resolve));`],
+    ['rejects', `new Promise((_, reject) => new Blob(['a']).text().then(reject));`],
+  ])('that %s a promise in real time does not fail the next run', async (_, text) => {
+    const warn = vi.spyOn(console, 'warn').mockImplementation(() => {});
+    onTestFinished(() => warn.mockRestore());
+    running(await serviceOf(text), { count: 1 }).simulation.runFor(1);
+    await new Blob(['later']).text();
+    const next = running(await serviceOf(`${HERE} say('fine');`), { count: 1 });
+    next.simulation.runFor(1);
+    expect(next.said()).toEqual(['fine']);
+    // The process warns only once.
+    if (text.startsWith('await')) expect(warn.mock.lastCall?.[0]).toContain('after its event');
   });
 
   test('cannot be forked, and says so', async () => {

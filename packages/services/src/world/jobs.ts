@@ -1,3 +1,4 @@
+import { warnOnce } from '@netsplit/simulator/parts';
 import { type AsyncContext, asyncContext, NO_STORES, resuming } from './async-context.ts';
 import { loopWatch } from './loop-watch.ts';
 
@@ -8,6 +9,9 @@ const MOST_JOBS = 1_000_000;
 const JOBS_FOR_A_CHUNK = 100;
 
 const ENDLESS = `${MOST_JOBS.toLocaleString('en')} callbacks ran and no time passed: a loop waits for nothing`;
+
+const TOO_LATE =
+  'in a service, a callback ran in real time, after its event, and the simulation ignores its result. Look for `.then` on a promise of Node.js itself, such as that of Blob.text()';
 
 /** A rejected promise without a handler. */
 interface Rejected {
@@ -34,20 +38,17 @@ class Jobs {
   readonly #rejected = new Map<Rejected, AsyncContext>();
 
   add(job: () => void): void {
-    this.#expectOpen();
-    this.#jobs.push(inContext(job));
+    if (this.#isInEvent()) this.#jobs.push(inContext(job));
   }
 
   /** Runs before all callbacks of promises. */
   addTick(tick: () => void): void {
-    this.#expectOpen();
-    this.#ticks.push(inContext(tick));
+    if (this.#isInEvent()) this.#ticks.push(inContext(tick));
   }
 
   /** Runs when no other callback is left, as the next read of a socket does. */
   addTurn(turn: () => void): void {
-    this.#expectOpen();
-    this.#turns.push(inContext(turn));
+    if (this.#isInEvent()) this.#turns.push(inContext(turn));
   }
 
   /** Raises the limit of callbacks in this turn: a loop over the pieces of cut data has an end. */
@@ -56,7 +57,7 @@ class Jobs {
   }
 
   rejected(promise: Rejected): void {
-    this.#rejected.set(promise, asyncContext.current);
+    if (this.#isInEvent()) this.#rejected.set(promise, asyncContext.current);
   }
 
   handled(promise: Rejected): void {
@@ -125,11 +126,10 @@ class Jobs {
     if (++this.#count > MOST_JOBS) throw new Error(ENDLESS);
   }
 
-  #expectOpen(): void {
-    if (this.#isOpen) return;
-    throw new Error(
-      'a promise was settled outside of the simulation: something that the service waits for takes real time',
-    );
+  /** Warns outside of an event. An error would have no run to end, and would fail the test that happens to run then. */
+  #isInEvent(): boolean {
+    if (!this.#isOpen) warnOnce(TOO_LATE);
+    return this.#isOpen;
   }
 }
 
