@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { mutationsOf } from '@netsplit/harness/mutation';
+import { idOf, mutationsOf } from '@netsplit/harness/mutation';
 import { asked, typed } from './in-process.ts';
 import { tableOf, tallyOf } from '../src/survivors/tally.ts';
 import { LoneLab } from './lone-lab.ts';
@@ -143,4 +143,20 @@ test('a lab keeps its files although one of them has a type error', async () => 
 test('a sample in which no mistake compiles claims no percentage', () => {
   const [, row] = tableOf([tallyOf('echo', { made: 0, survivors: [] } as never)]);
   expect(row).toMatch(/0 +– +–$/);
+});
+
+test.each([
+  ['the next test catches the mistake', /await cluster.runUntil.*/, /echo +1 +1 +0 +0 +0 /, 0],
+  ['the mistake stays open', /await cluster.runUntil.*/g, /echo +1 +0 +0 +0 +1 /, 1],
+])('a test that throws catches nothing: %s', async (_, waits, row, exitCode) => {
+  const lab = new LoneLab();
+  const throws = 'await cluster.runFor(500); asked.response.length;';
+  lab.write('tests/index.ts', lab.read('tests/index.ts').replace(waits, throws));
+  const silent = mutationsOf('index.ts', lab.read('solution/index.ts'))
+    .filter(({ kind }) => kind === 'a request is not answered')
+    .map(idOf);
+  const said = await typed(lab, 'verify', '.', '--survivors', '--only', silent.join(), '-j', '1');
+  expect(said.stdout).toMatch(/make a test throw[^]*A1: .*length/);
+  expect(said.stdout).toMatch(row);
+  expect(said.exitCode).toBe(exitCode);
 });

@@ -26,9 +26,9 @@ export function sayFindings(
   const { bold, dim, yellow } = terminal.colours;
   const headingOf = (mutation: Mutation, finding: Finding): string | undefined => {
     const isJudged = judged.has(idOf(mutation));
+    if (finding.threw !== undefined) return HEADINGS.testError;
     if (finding.kind === 'survived') return isJudged ? undefined : HEADINGS.open;
     if (isJudged) return HEADINGS.contradicted;
-    if (finding.by.isTestError) return HEADINGS.testError;
     return withCaught ? HEADINGS.caught : undefined;
   };
   for (const heading of Object.values(HEADINGS)) {
@@ -51,6 +51,7 @@ export function sayFindings(
 const MOST_NAMED = 4;
 
 function sentenceOf(finding: Finding): string {
+  if (finding.threw !== undefined) return `${finding.threw.test}: ${finding.threw.failure}`;
   if (finding.kind === 'caught') return `${finding.by.test}: ${finding.by.failure}`;
   const { differs } = finding;
   if (differs.length === 0) {

@@ -5,6 +5,7 @@ import { DEFAULT_RUNS, type LabTest } from '@netsplit/harness';
 import {
   hashOfTests,
   idOf,
+  isCatch,
   type Mutation,
   mutationsOf,
   solutionOf,
@@ -31,10 +32,14 @@ export interface SweepOptions {
 }
 
 /** The result for a mistake that compiles. */
-export type Finding =
+export type Finding = (
   | { readonly kind: 'caught'; readonly by: Trial }
   /** With the tests whose runs differ from the reference's. */
-  | { readonly kind: 'survived'; readonly differs: readonly string[] };
+  | { readonly kind: 'survived'; readonly differs: readonly string[] }
+) & {
+  /** The first test whose own code threw. */
+  readonly threw: Trial | undefined;
+};
 
 export interface Sweep {
   readonly findings: ReadonlyMap<Mutation, Finding>;
@@ -79,8 +84,9 @@ export async function sweepLab(lab: Lab, options: SweepOptions): Promise<Sweep> 
   const decisive = (mutation: Mutation): readonly Trial[] => {
     const trials = memory.trialsOf(idOf(mutation));
     const most = Math.max(runsFor(mutation), DEFAULT_RUNS);
-    const failed = trials.find((trial) => hasFailed(trial) && trial.runs <= most);
-    return failed === undefined ? trials.filter((trial) => !hasFailed(trial)) : [failed];
+    const by = trials.find((trial) => isCatch(trial) && trial.runs <= most);
+    if (by === undefined) return trials.filter((trial) => !isCatch(trial));
+    return [...trials.filter(({ isTestError }) => isTestError), by];
   };
   const untried = (id: string, attempts: readonly Attempt[]): readonly Attempt[] => {
     const due = new Map(attempts.map(({ test, runs }) => [keyOf({ test, runs }), { test, runs }]));
@@ -89,7 +95,7 @@ export async function sweepLab(lab: Lab, options: SweepOptions): Promise<Sweep> 
   };
   function* mistakes(): Generator<MutationTask, undefined> {
     for (const [index, mutation] of chosen.entries()) {
-      if (!isKept(mutation) || decisive(mutation).some(hasFailed)) continue;
+      if (!isKept(mutation) || decisive(mutation).some(isCatch)) continue;
       onStep(`mistake ${index + 1} of ${chosen.length}`);
       const id = idOf(mutation);
       const planned = attemptsOf(order.for(mutation), runsFor(mutation), memory.lastFailureOf(id));
@@ -116,7 +122,7 @@ export async function sweepLab(lab: Lab, options: SweepOptions): Promise<Sweep> 
   const attempts = untried(REFERENCE, made.flatMap(decisive));
   if (attempts.length > 0) await work([{ attempts }].values());
   const reference = memory.trialsOf(REFERENCE);
-  const failed = reference.find(hasFailed);
+  const failed = reference.find(({ failure }) => failure !== undefined);
   if (failed !== undefined) {
     throw new InputError(
       `The reference of ${lab.name} fails ${failed.test}: ${failed.failure}`,
@@ -127,7 +133,6 @@ export async function sweepLab(lab: Lab, options: SweepOptions): Promise<Sweep> 
   return { of, findings, notMade: all.length - chosen.length };
 }
 
-const hasFailed = ({ failure }: Trial): boolean => failure !== undefined;
 const keyOf = ({ test, runs }: Attempt): string => `${test} ${runs}`;
 
 /** The attempt that caught the mistake before, then all tests with a few cases, then with all. */
@@ -151,11 +156,13 @@ function resultOf(outcome: Outcome<MutationResult>, attempts: readonly Attempt[]
 }
 
 function findingOf(trials: readonly Trial[], reference: readonly Trial[]): Finding {
-  const by = trials.find(hasFailed);
-  if (by !== undefined) return { kind: 'caught', by };
+  const by = trials.find(isCatch);
+  const threw = trials.find(({ isTestError }) => isTestError);
+  if (by !== undefined) return { kind: 'caught', by, threw };
   const expected = new Map(reference.map((trial) => [keyOf(trial), trial.fingerprint]));
   const different = trials.filter((trial) => trial.fingerprint !== expected.get(keyOf(trial)));
-  return { kind: 'survived', differs: [...new Set(different.map(({ test }) => test))].toSorted() };
+  const differs = [...new Set(different.map(({ test }) => test))].toSorted();
+  return { kind: 'survived', differs, threw };
 }
 
 async function openMemory(

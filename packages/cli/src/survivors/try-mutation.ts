@@ -1,7 +1,7 @@
 // Runs tests on a machine-made mistake, in a thread of its own because any of them may loop for ever.
 import { labAt } from '@netsplit/course';
 import { SubjectError } from '@netsplit/harness';
-import { type Mutation, openTrialBench, type Trial } from '@netsplit/harness/mutation';
+import { isCatch, type Mutation, openTrialBench, type Trial } from '@netsplit/harness/mutation';
 import type { PrepareRisky } from '../threads/risky-work.ts';
 import { loadTests } from '../workspace/lab-code.ts';
 
@@ -11,14 +11,14 @@ export type Attempt = Pick<Trial, 'test' | 'runs'>;
 /** The code to run. Without a mutation it is the reference. */
 export interface MutationTask {
   readonly mutation?: Mutation;
-  /** The tests to run, in this order, until one fails. */
+  /** The tests to run, in this order, until one catches the mistake. */
   readonly attempts: readonly Attempt[];
 }
 
 export interface MutationResult {
   /** Why the code could not be loaded. */
   readonly refused?: string;
-  /** The tests that were run. Only the last may have failed. */
+  /** The tests that were run. Only the last may have caught the mistake. */
   readonly trials: readonly Trial[];
 }
 
@@ -37,7 +37,7 @@ export const prepare: PrepareRisky<{ labDir: string }, MutationTask, MutationRes
         tell(String(index));
         const trial = await tryTest(test, runs);
         trials.push(trial);
-        if (trial.failure !== undefined) break;
+        if (isCatch(trial)) break;
       }
       return { trials };
     } catch (error) {

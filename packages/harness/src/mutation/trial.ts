@@ -27,6 +27,11 @@ export interface Trial {
   readonly ms?: number;
 }
 
+/** A test that throws has not judged the code, so it catches no mistake. */
+export function isCatch({ failure, isTestError }: Trial): boolean {
+  return failure !== undefined && isTestError !== true;
+}
+
 /** Runs a lab's tests on its reference, with or without a mutation. Caches the checks of files. */
 export interface TrialBench {
   /** Returns a function that runs a test on the code. @throws {SubjectError} if the code cannot be loaded */
