@@ -117,6 +117,16 @@ describe.skipIf(!canServe)('several workers at one PostgreSQL', () => {
     expect(code).toBeGreaterThan(1);
   });
 
+  test('a dry run reads the class on a server, and creates none in an empty database', async () => {
+    const dryRun = async (url: string) =>
+      (await runHere(args('--round', 'r1', '--database', url, '--dry-run'), desk)).output;
+    expect(await dryRun(server.url)).toMatch(/Round r1 has \d+ hand-ins already/);
+    expect(await dryRun(`${server.url}-none`)).toContain('This list leaves out the kept class');
+    const empty = server.url.replace(/postgres$/, 'template1');
+    expect(await dryRun(empty)).not.toMatch(/already|leaves out/);
+    await expect(openClass({ url: empty }, { mustExist: true })).rejects.toThrow('No class');
+  });
+
   test('a report into another folder says that the rubric and the roster are not there', async () => {
     const report = async (out: string) =>
       (await runHere(['grade', 'report', '--out', out, '--database', server.url], desk)).output;
