@@ -237,7 +237,7 @@ function onRandomNetworks(id: string, title: string, quorums: Quorums): LabTest 
     title,
     reading,
     guide:
-      'Write down who had promised when the second value was proposed, and who had accepted the first one. Which acceptor is in both sets, and what did its promise say?',
+      'First make part A, C2 and C3 pass. Then follow the last ballot of a proposer that waits: which acceptors did it ask, which have answered, and which step did it take then?',
     violates: 'only a single value is chosen',
     scene: scene<FlexibleSynod>({
       nodes: { acceptor: 6, 'proposer-with-quorums': [2, 3] },

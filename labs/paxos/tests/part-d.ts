@@ -280,7 +280,7 @@ const oldLeaderOfTheOldMembers = labTest<ReplicatedLog>({
   title: 'a leader asks the new members for promises before it proposes anything to them',
   reading,
   guide:
-    'Two leaders apply the same change. The new member has chosen a command with the first one, and the second one does not know. Begin a higher ballot when you apply a change as the leader: the promises say what the new members have accepted.',
+    'First make part B and D1 to D5 pass. In this test two leaders apply the same change, and the new members have chosen a command with the first one.',
   run: async (subject) => {
     const cluster = movable(subject, 4);
     for (const client of ['c1', 'c2']) await getDone(cluster, client, append('x', client));

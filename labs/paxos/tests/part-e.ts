@@ -239,7 +239,7 @@ const interruptedRevocation = labTest<ReplicatedLog>({
   title: 'an owner and a revoker agree, though the replica between them restarts',
   reading,
   guide:
-    'r1 and r2 reach r3 in turns, and r1 never hears r2. Only the disk of r3 tells r1 about the revocation: save each promise and each vote before you answer.',
+    'First make E1 to E6 pass. In this test r2 revokes a slot that r1 uses. They reach r3 in turns, and r3 restarts in between.',
   run: async (subject, { seed }) => {
     // r3 changes sides after each of its first messages to r2, and in the last round after r2 has answered.
     const counts = [...Array.from({ length: 12 }, (_, at) => at + 1), Infinity];

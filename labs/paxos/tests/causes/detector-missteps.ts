@@ -97,7 +97,7 @@ export const twoLeaders: Explainer<DelayedSynod> = (cluster, { kind, event }) =>
       return {
         sentence: `${first}, and ${second}`,
         advice:
-          'No time-out can have ended that soon, so one of the two had to leave it to the other. Ask before each ballot whether you lead, also when your last ballot has timed out. End a suspicion at the next Alive. You lead if you suspect every proposer before you.',
+          'No time-out of two heartbeats can have ended that soon, so one of the two had to leave it to the other. Ask before each ballot whether you lead, also when your last ballot has timed out. At each Alive, end the suspicion and begin the time-out anew. You lead if you suspect every proposer before you.',
       };
     }
   }

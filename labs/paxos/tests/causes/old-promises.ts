@@ -46,7 +46,7 @@ export function ledOnOldPromises(
       at: proposal,
       rule: 'only a single value is chosen for a slot',
       advice:
-        'Behind a change, a leader needs the promises of a majority of the new members: they may have chosen the next slot already. Stop proposing in the handler that applies the change, because a request can arrive before any timer fires. That also holds if another replica tells you of the change. Then ask the new members for promises, and count those of members against a majority of their present number. An earlier promise counts only with all the votes that it named.',
+        'Behind a change, a leader needs the promises of a majority of the new members: they may have chosen the next slot already. Stop proposing in the handler that applies the change, because a request can arrive before any timer fires. That also holds if another replica tells you of the change, or if you apply it while you collect promises. Then ask the new members for promises, and count those of members against a majority of their present number. An earlier promise counts only with all the votes that it named.',
     };
   }
   return undefined;

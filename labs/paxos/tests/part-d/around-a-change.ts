@@ -108,7 +108,7 @@ const requestAtTheChange = sceneTest(
     id: 'D14',
     title: 'a request that arrives right after a change waits for promises of the new members',
     guide:
-      'The new members may have chosen the next slot already. Stop leading in the handler that applies the change: a request can arrive before any timer fires.',
+      'First make part B and D1 to D5 pass. In this test the new members choose a command and restart, and another leader gets a request right after it has applied the change.',
   },
   withTwoClients,
   async (begin) => {
