@@ -33,7 +33,7 @@ describe('if a primary waits half a second before it sends the state again', () 
     ['the primary hears of a view first', 'B21', THE_PRIMARY_HEARS_FIRST],
     [
       'both of these hold',
-      'A2 A4 A5 A7 A13 B2 B5 B7 B8 B23 B30 B32 B34 B35 B37 B42 B49 B50 B54 B55 B64',
+      'A2 A4 A5 A7 A13 B2 B5 B7 B8 B23 B30 B32 B34 B35 B37 B42 B49 B50 B54 B55 B64 B67',
       [...PINGS_WAIT_FOR_THE_TIMER, ...THE_PRIMARY_HEARS_FIRST],
     ],
   ])('and %s, %s pass', { timeout: 60_000 }, async (_how, ids, edits) => {

@@ -14,6 +14,10 @@ import { Traffic } from './traffic.ts';
 
 const BY_THE_BACKUP =
   'The view service seems to take a ping of the backup for the acknowledgement. Compare the sender of the ping with the primary of the view, and not only its number with that of the view.';
+const BY_AN_IDLE_SERVER =
+  'The view service seems to take a ping of any server for the acknowledgement. Compare the sender of the ping with the primary of the view, and not only its number with that of the view.';
+const NO_WAITING =
+  'The view service does not wait, or takes a ping that names an earlier view for the acknowledgement. Only a ping with exactly the number of the present view is one. The first view needs it, too, before it gets a backup.';
 const AFTER_A_PROMOTION =
   'A promotion needs an acknowledgement, too. Forget the last one whenever a view begins, and take the next one only from the new primary.';
 
@@ -31,6 +35,16 @@ async function acknowledgeTheFirstView(subject: Subject<PrimaryBackup>): Promise
   await cluster.runFor(4 * PING_EVERY_MS);
   return cluster;
 }
+
+const noWaiting: Probe = {
+  sentence: 'Another scene fails too, in which no server hears of the first view',
+  advice: NO_WAITING,
+  run: async (subject) => {
+    const cluster = service(subject, { invariants: viewRules });
+    deafen(cluster);
+    await cluster.runFor(NEXT_VIEW_WITHIN_MS);
+  },
+};
 
 const keptAcknowledgement: Probe = {
   sentence: 'Another scene fails too, in which the view has no backup and nobody is silent',
@@ -65,19 +79,23 @@ function wrongReason(cluster: Service, violation: Violation): Finding | undefine
   const [next, view, earlier] = lineUpsOf(cluster).toReversed();
   const [primary, backup] = view?.servers ?? [];
   if (!next || !view || primary === undefined) return undefined;
+  const informedPing = (server: NodeId): { readonly event: number } | undefined =>
+    new Traffic(cluster, next.act.atMs)
+      .arrivals(server, VIEW_SERVICE, view.act.event)
+      .find(({ sentBy }) => cluster.happenedBefore(view.act.event, sentBy));
   if (earlier === undefined) {
+    const sentence = `${primary} has never heard of any view`;
+    const [, idle] = next.servers;
+    const ping = idle === undefined ? undefined : informedPing(idle);
+    if (ping === undefined) return { sentence, advice: NO_WAITING };
     return {
-      sentence: `${primary} has never heard of any view`,
-      advice:
-        'The view service does not wait, or takes a ping that names an earlier view for the acknowledgement. Only a ping with exactly the number of the present view is one. The first view needs it, too, before it gets a backup.',
+      sentence: `${sentence}. Only ${idle} has pinged with knowledge of one (#${ping.event})`,
+      advice: BY_AN_IDLE_SERVER,
     };
   }
   if (earlier.servers[0] !== primary)
     return { sentence: `${primary} was promoted in that view`, advice: AFTER_A_PROMOTION };
-  if (backup === undefined) return undefined;
-  const ping = new Traffic(cluster, next.act.atMs)
-    .arrivals(backup, VIEW_SERVICE, view.act.event)
-    .find(({ sentBy }) => cluster.happenedBefore(view.act.event, sentBy));
+  const ping = backup === undefined ? undefined : informedPing(backup);
   return (
     ping && {
       sentence: `Only the backup ${backup} has pinged with knowledge of it (#${ping.event})`,
@@ -88,8 +106,11 @@ function wrongReason(cluster: Service, violation: Violation): Finding | undefine
 
 const probes = [keptAcknowledgement, silenceOf('s1', 'primary'), silenceOf('s2', 'backup')];
 
+function withReasons(test: LabTest): LabTest {
+  const probed = withProbes(explainedTest(test, wrongReason), [BY_AN_IDLE_SERVER], [noWaiting]);
+  return withProbes(probed, [BY_THE_BACKUP, AFTER_A_PROMOTION], probes);
+}
+
 export const partAWithReasons: readonly LabTest[] = explainedA.map((test) =>
-  test.id === 'A5'
-    ? withProbes(explainedTest(test, wrongReason), [BY_THE_BACKUP, AFTER_A_PROMOTION], probes)
-    : test,
+  test.id === 'A5' ? withReasons(test) : test,
 );

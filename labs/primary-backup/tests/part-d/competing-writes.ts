@@ -3,6 +3,8 @@
 import { labTest, type LabTest } from '@netsplit/harness';
 import type { PrimaryBackup } from '../../contract.ts';
 import { ROUND_TRIP_MS } from '../../given.ts';
+import { explained } from '../causes/explained.ts';
+import { stuckRound } from '../causes/register-rounds.ts';
 import { answerTo, done, expectValue, get, put } from '../clients.ts';
 import { expectLinearizable } from '../history.ts';
 import { reachOnly, registers } from '../part-d.ts';
@@ -128,4 +130,7 @@ const lateWrite = labTest<PrimaryBackup>({
   },
 });
 
-export const competingWrites: readonly LabTest[] = [halfIsTooFew, equalNumbers, lateWrite];
+export const competingWrites: readonly LabTest[] = explained(
+  [halfIsTooFew, equalNumbers, lateWrite],
+  stuckRound,
+);

@@ -78,7 +78,15 @@ const anyValue = labTest<PrimaryBackup>({
     same.cutOneWay('c2', 's3');
     await done(same, 'c2', put('x', 'a'));
     same.cutOneWay('c3', 's1');
-    await expectValue(same, 'c3', 'x', 'a', 'c2 wrote it, when only s1 had the same value from c1');
+    await expectValue(
+      same,
+      'c3',
+      'x',
+      'a',
+      'c2 wrote it, when only s1 had the same value from c1',
+      () =>
+        'A writer that hears its own value at the first question is not done: perhaps only one server has that value. It takes the next number, and brings the value to a majority.',
+    );
     await emptyAtAMajority(registers(subject));
     await writeBehindAnother(registers(subject));
   },
