@@ -1,6 +1,12 @@
 // Says which causes each test looks for after a failure.
 
-import { explained, explainedStops, type LabTest } from '@netsplit/harness';
+import { explained, explainedStops, explainedTest, type LabTest } from '@netsplit/harness';
+import {
+  laterLifeAsProxy,
+  noAckAtAll,
+  reportBeforeItsTime,
+  severalProbes,
+} from './broken-probe-rules.ts';
 import {
   needlessReport,
   needlessRequest,
@@ -56,6 +62,7 @@ import { keptNews, mishandledNews } from './stopped-news.ts';
 import { idleTimer, raisedSuspicion, restartedByAProbe, wrongUnit } from './suspicion-timers.ts';
 import { hastyReport } from './suspicion-times.ts';
 import { deafAndSilent, forgivenSilence, ignoredLeaver } from './unanswered-pings.ts';
+import { irregularPings, oneOrder, secondTurn, turnsByPrefix } from './uneven-turns.ts';
 import { unreadNews } from './unread-news.ts';
 import {
   belowTheShortest,
@@ -81,7 +88,7 @@ import {
   waitOfTheFirstGroup,
 } from './wrong-wait.ts';
 
-/** Half-built code fails these examples first. Each explainer relies on the scenes of its tests. */
+/** Half-built code fails these tests first. Each explainer relies on the scenes of its tests. */
 export function withCauses(test: LabTest): readonly LabTest[] {
   switch (test.id) {
     case 'A1':
@@ -110,6 +117,12 @@ export function withCauses(test: LabTest): readonly LabTest[] {
       return explained(explainedStops([test], sentToAMember), forgivenSilence);
     case 'A5':
       return explained([test], probeOfItself, shortRounds);
+    case 'A7':
+      return [
+        explainedTest(test, severalProbes, noAckAtAll, reportBeforeItsTime, laterLifeAsProxy),
+      ];
+    case 'A14':
+      return explained([test], irregularPings, turnsByPrefix, secondTurn, oneOrder);
     case 'B1':
       return explained([test], mishandledNews, keptNews, earlyRetirement);
     case 'B2':
