@@ -13,15 +13,25 @@ const slowRounds = (file: string): Edit[] => roundsOf(file, 500);
 const DESIGNS: readonly (readonly [name: string, ids: string, ...edits: Edit[]])[] = [
   [
     'rounds of half a second',
-    'A23 A24 A26 A27 A28 C4 C23 C24 C26 C28 C29 D9 D11 D13 D14 D23 D24 D25 D29 D30 D31 D32 D33 F12 F19 F20 F22 F27 F29 F31',
+    'A23 A24 A26 A27 A28 C4 C23 C24 C26 C28 C29 D9 D11 D13 D14 D23 D24 D25 D29 D30 D31 D32 D33 F12 F19 F20 F22 F27 F29 F31 F32',
     ...['state-replica.ts', 'deltas.ts', 'handoff-counter.ts', 'todo-device.ts'].flatMap(
       slowRounds,
     ),
   ],
+  [
+    'a message with only the oldest 20 writes that its peer lacks',
+    'F32',
+    [
+      'todo-device.ts',
+      'this.log.committed.slice(commits)',
+      'this.log.committed.slice(commits, commits + 20)',
+    ],
+    ['todo-device.ts', 'newerThan(message.version, this.log.tentative)', '$&.slice(0, 20)'],
+  ],
   ['a first round after the last random cut', 'A10 B9', ...roundsOf('state-replica.ts', 1400)],
   [
     'news that is sent at once',
-    'A23 A24 A26 A27 A28 C4 C23 C24 C26 C28 C29 D9 D11 D13 D14 D23 D24 D25 D29 D30 D31 D32 D33 F12 F19 F20 F22 F27 F29 F31',
+    'A23 A24 A26 A27 A28 C4 C23 C24 C26 C28 C29 D9 D11 D13 D14 D23 D24 D25 D29 D30 D31 D32 D33 F12 F19 F20 F22 F27 F29 F31 F32',
     ['state-replica.ts', "this.respond(id, { kind: 'done' });", '$& this.onTimer();'],
     ['deltas.ts', 'this.disk.sync();', '$& this.onTimer();'],
     ['handoff-counter.ts', 'this.disk.sync();', '$& this.onTimer();'],
