@@ -151,7 +151,7 @@ const MISTAKES = {
 } satisfies Record<string, Edit[]>;
 
 test.each<[string, keyof typeof MISTAKES, RegExp, RegExp]>([
-  ['A16', 'a table of 128 changes', /after up to 130 later ones/, /ids of all changes/],
+  ['A16', 'a table of 128 changes', /after up to 520 later ones/, /ids of all changes/],
   ['B15', 'a table of 128 clients', /130 other clients/, /no number of commands, clients/],
   ['C31', 'a number that wraps at 256', /its command number 256/, /without a limit/],
   ['C31', 'a shard that is served at its last piece', /The key should hold/, /all pieces/],

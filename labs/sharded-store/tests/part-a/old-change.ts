@@ -1,6 +1,6 @@
 import { labTest, type Subject } from '@netsplit/harness';
 import type { ShardedStore } from '../../contract.ts';
-import { LOG, MASTERS } from '../../given.ts';
+import { LOG, MASTERS, ROUND_TRIP_MS } from '../../given.ts';
 import { mastersAgree } from '../rules.ts';
 import {
   ask,
@@ -16,8 +16,10 @@ import {
 import { lastingStore, LONG_WAIT_MS, longWait } from '../several-parts/long-wait.ts';
 
 const LATE_MS = 2000;
-/** More than a table of 128 ids holds. */
-const CHANGES = 130;
+/** More than a table of 500 or 512 ids holds. Twice as many changes would take three times as long. */
+const CHANGES = 520;
+/** A master that appends each request at once has made all those changes by then. */
+const AFTER_THE_CHANGES_MS = CHANGES * ROUND_TRIP_MS;
 
 /** Asks m1 to move shard 0 to g1, and delays its first entries by `delayMs`. A later entry makes the change. */
 async function moveWithLateCopy(cluster: Store, delayMs: number): Promise<void> {
@@ -78,9 +80,11 @@ export const oldChange = labTest<ShardedStore>({
   run: async (subject) => {
     const cluster = store(subject, { invariants: [mastersAgree] });
     await ask(cluster, join('g1', 'g2'));
-    await moveWithLateCopy(cluster, LATE_MS);
+    const copyAtMs = cluster.nowMs + AFTER_THE_CHANGES_MS;
+    await moveWithLateCopy(cluster, AFTER_THE_CHANGES_MS);
     for (let made = 0; made < CHANGES; made++)
       await ask(cluster, move(0, made % 2 === 0 ? 'g1' : 'g2'));
+    await cluster.runFor(Math.max(0, copyAtMs - cluster.nowMs));
     await expectNoEffect(
       cluster,
       `A copy of the first move reached the log after up to ${CHANGES} later ones`,
