@@ -122,6 +122,18 @@ describe('netsplit test', () => {
     expect(stdout).toContain('But this change does not mend B2.');
   });
 
+  test.each([
+    ['Tell the server of the word.', true],
+    ['Set the timer again.', false],
+  ])('doubts the repair of a timer beside the advice "%s": %s', async (advice, isDoubted) => {
+    const lab = labThatRetriesOnce();
+    const cause = `cause: () => ({ sentence: 'it waits', advice: '${advice}' })`;
+    lab.write('tests/index.ts', lab.read('tests/index.ts').replaceAll('withinMs', `${cause}, $&`));
+    const { stdout } = await typed(lab, 'test');
+    expect(stdout).toContain('B1 passes if');
+    expect(stdout.includes('But the advice of the report names no timer')).toBe(isDoubted);
+  });
+
   test('names a repair with which the shown test passes, unless diagnoses are off', async () => {
     const lab = labThatRetriesOnce();
     const { stdout, exitCode } = await typed(lab, 'test');

@@ -22,13 +22,21 @@ export async function sayRepair(
   terminal.say();
   terminal.say(yellow(bold(wrap(result, terminal.columns, ''))));
   terminal.say(wrap(advice, terminal.columns, '  '));
-  if (found.stillFailing !== undefined)
-    terminal.say(wrap(doubtOf(found.stillFailing), terminal.columns, '  '));
+  const doubt = doubtOf(found, failure.violation.advice);
+  if (doubt !== undefined) terminal.say(wrap(doubt, terminal.columns, '  '));
   return { ...found, advice };
 }
 
+/** @param advice the advice that the test has chosen for this run, if it has */
+function doubtOf({ change, stillFailing }: FoundRepair, advice = ''): string | undefined {
+  if (stillFailing !== undefined) return unmended(stillFailing);
+  // A timer that fires more often may get round a missing message, for example by a new election.
+  if (advice === '' || !change.includes(' timer ') || /time/i.test(advice)) return undefined;
+  return 'But the advice of the report names no timer. Follow that first: this change may only hide the mistake.';
+}
+
 /** A change that mends the real mistake usually mends all tests of that mistake. */
-function doubtOf([first, ...others]: readonly string[]): string {
+function unmended([first, ...others]: readonly string[]): string {
   const more =
     others.length === 0 ? '' : `, nor ${count(others.length, 'other example')} of the part`;
   return `But this change does not mend ${first}${more}. If you have written the code for ${first}, begin there: the change may only hide another mistake.`;
