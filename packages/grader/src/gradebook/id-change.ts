@@ -11,6 +11,9 @@ import {
 } from './same-person.ts';
 import { inOrder, keyOf } from './student-index.ts';
 
+/** If more students keep their id and name, and get other numbers, the roster has another kind of number. */
+const MOST_NAMESAKES = 2;
+
 /** The id of an earlier line belongs to another student now. */
 export interface IdChange {
   /** The student who has the id now. */
@@ -35,6 +38,11 @@ export function idChangeSearch(
   const [byName, seenByName] = [Map.groupBy(roster, nameOf), Map.groupBy(seen, nameOf)];
   const namesakesWithOtherId = (holder: Student): readonly Student[] =>
     (seenByName.get(nameOf(holder)) ?? []).filter(({ id }) => keyOf(id) !== keyOf(holder.id));
+  const hasNewNumbers = (holder: Student): boolean =>
+    (seenByName.get(nameOf(holder)) ?? []).some(
+      (line) => keyOf(line.id) === keyOf(holder.id) && hasOtherNumbers(line, holder),
+    );
+  const isRenumbered = roster.filter(hasNewNumbers).length > MOST_NAMESAKES;
   return (line, holder) => {
     const isOther = (one: Student): boolean => one !== holder;
     const namesakes = (byName.get(nameOf(line)) ?? []).filter(isOther);
@@ -45,12 +53,11 @@ export function idChangeSearch(
     const earlier = namesakesWithOtherId(holder);
     if (nameOf(line) === nameOf(holder)) {
       // A namesake with an email of their own has moved to this row.
-      const hasMoved =
-        !isKept &&
-        hasOtherEmail(line, holder) &&
-        earlier.some((one) => keepsIdentifier(one, holder));
+      const hasOtherRow = !isKept && earlier.some((one) => keepsIdentifier(one, holder));
+      const hasMoved = hasOtherRow && hasOtherEmail(line, holder);
       // A namesake may get the login and the email of a student who has left, but never their numbers.
-      return hasMoved || hasOtherNumbers(line, holder) ? { holder, namesakes } : undefined;
+      const isNewcomer = hasOtherNumbers(line, holder) && (hasOtherRow || !isRenumbered);
+      return hasMoved || isNewcomer ? { holder, namesakes } : undefined;
     }
     // The line's name is on another row now, or the holder's name was on another row before.
     const hasMovedName = isKept
@@ -83,7 +90,7 @@ export function studentsOfLineSearch(
   return (line) => listed.linesOf(line).filter((one) => !hasTaken(one, line));
 }
 
-/** If id and email stay together, only the names were mixed up. That is a doubt about decisions, which people make by name. */
+/** If id, email and numbers stay together, only the names were mixed up. That is a doubt about decisions, which people make by name. */
 function takenIdTest(
   roster: readonly Student[],
   seen: readonly Student[],
@@ -91,7 +98,7 @@ function takenIdTest(
   const changeOf = idChangeSearch(roster, seen);
   return (student, line) =>
     keyOf(student.id) === keyOf(line.id) &&
-    !keepsIdentifier(line, student) &&
+    (!keepsIdentifier(line, student) || hasOtherNumbers(line, student)) &&
     changeOf(line, student) !== undefined;
 }
 
@@ -138,7 +145,10 @@ export function reusedIdDoubts(
   return (name) => {
     const holder = holders.get(keyOf(name));
     const earlier = holder && earlierHolderOf(holder);
-    return earlier && `${earlier.name} and ${holder.name} ${BOTH_HAD_ID}`;
+    if (holder === undefined || earlier === undefined) return undefined;
+    return earlier.name === holder.name
+      ? `two students called ${holder.name} ${BOTH_HAD_ID}`
+      : `${earlier.name} and ${holder.name} ${BOTH_HAD_ID}`;
   };
 }
 

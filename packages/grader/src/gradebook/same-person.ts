@@ -1,7 +1,7 @@
 // Tells whether two lines of rosters are about one person. A line may change, and another export may have other columns.
 
 import type { Student } from './roster.ts';
-import { keyOf } from './student-index.ts';
+import { keyOf, withoutZeros } from './student-index.ts';
 
 /** A university or a platform gives each of these numbers to one person, for good. */
 const NUMBERS = ['sisId', 'canvasId', 'moodleId'] as const;
@@ -25,7 +25,9 @@ export function isSamePerson(one: Student, other: Student): boolean {
 /** Whether two lines have numbers of the same columns, and all of those differ. */
 export function hasOtherNumbers(one: Student, other: Student): boolean {
   const common = commonNumbers(one, other);
-  return common.length > 0 && common.every((key) => one[key] !== other[key]);
+  // A spreadsheet drops leading zeros.
+  const plain = (cell = ''): string => withoutZeros(cell) ?? keyOf(cell);
+  return common.length > 0 && common.every((key) => plain(one[key]) !== plain(other[key]));
 }
 
 /** Whether both lines have an email, and the two differ. */

@@ -70,3 +70,20 @@ test.each([
     expect(made.stranded).toHaveLength(stranded);
   },
 );
+
+const numbered = (id: string, sisId: string) => ({ id, name: id, email: `${id}@u.example`, sisId });
+
+test.each([
+  ['one student has another number', ['9001', '01002', '01003'], [0, 1, 1]],
+  ['a spreadsheet has dropped a leading zero', ['1001', '01002', '01003'], [1, 1, 1]],
+  ['another export numbers all students anew', ['7', '8', '9'], [1, 1, 1]],
+])('if %s, the students have %j as numbers and %j hand-ins', (_, numbers, handedIn) => {
+  const ids = ['ada', 'bob', 'cy'];
+  const { students, unclaimed } = book({
+    seen: ids.map((id, at) => numbered(id, `0100${at + 1}`)),
+    roster: ids.map((id, at) => numbered(id, numbers[at] ?? '')),
+    handIns: ids.map((id) => handIn(id)),
+  });
+  expect(students.map(({ attempts }) => attempts.length)).toEqual(handedIn);
+  expect(unclaimed).toHaveLength(handedIn.filter((count) => count === 0).length);
+});
