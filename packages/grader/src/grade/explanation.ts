@@ -29,7 +29,7 @@ const ENDED: Readonly<Record<WhyEnded, string>> = {
   protocol: 'the process with the code sent invalid data and was stopped',
   // The line itself may have the input of a hidden test.
   'stray-line':
-    'the program wrote a line to its standard output that is no valid answer, and was stopped. That output is for answers alone; `netsplit test --bin` shows the line',
+    'the program wrote a line to its standard output that is no valid answer, and was stopped. Print only after the program has loaded its library, or print to the error output. `netsplit test --bin` shows the line',
   closed: 'the code was stopped',
 };
 

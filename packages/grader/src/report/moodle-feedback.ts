@@ -8,6 +8,7 @@ import { type StoryLinks, studentPage } from './student-page.ts';
 
 export interface FeedbackOptions {
   readonly titles?: Titles | undefined;
+  readonly acceptsPrograms?: boolean | undefined;
   /** Failures in words, by the test's id. */
   readonly stories?: ((grade: StudentGrade) => ReadonlyMap<string, StoryLinks>) | undefined;
 }
@@ -21,7 +22,7 @@ export interface FeedbackOptions {
  */
 export async function moodleFeedback(
   book: Gradebook,
-  { titles, stories }: FeedbackOptions = {},
+  { titles, acceptsPrograms, stories }: FeedbackOptions = {},
 ): Promise<Buffer | undefined> {
   const zip = new ZipFile();
   // The same reports make the same archive.
@@ -34,7 +35,7 @@ export async function moodleFeedback(
     const texts = [...(stories?.(grade) ?? [])].flatMap(([test, { text }]) =>
       text === undefined ? [] : [[test, { text }] as const],
     );
-    const page = studentPage(grade, book, { titles, stories: new Map(texts) });
+    const page = studentPage(grade, book, { titles, acceptsPrograms, stories: new Map(texts) });
     zip.addBuffer(Buffer.from(page), fileName(grade.student.name, participant), options);
     count += 1;
   }

@@ -25,6 +25,8 @@ import { nextStep, stepForOtherVariant, whyUnrun } from './unrun.ts';
 
 export interface StudentPageOptions {
   readonly titles?: Titles;
+  /** Whether the round accepts programs in other languages. */
+  readonly acceptsPrograms?: boolean;
   /** By the test's id: files beside this page with the story of its failure, and with its trace. */
   readonly stories?: ReadonlyMap<string, StoryLinks>;
 }
@@ -47,8 +49,9 @@ export function studentPage(
     rubric,
     isAnonymous,
   }: Pick<Gradebook, 'round' | 'isAnonymous'> & Partial<Pick<Gradebook, 'rubric'>>,
-  { titles, stories }: StudentPageOptions = {},
+  options: StudentPageOptions = {},
 ): string {
+  const { titles } = options;
   const tests = reportedTests(grade, 'student');
   const unrun = whyUnrun(grade);
   const hasScore = !isOfOtherVariant(grade);
@@ -59,7 +62,7 @@ export function studentPage(
       ${hasScore ? partsOf(tests, titles, rubric, unrun === undefined) : undefined}
       ${commentsOf(grade, timeZone)}
       ${hasScore ? section('How the score came about', stepsOf(grade)) : undefined}
-      ${unrun === undefined ? failuresOf(tests, round, stories) : undefined}
+      ${unrun === undefined ? failuresOf(tests, round, options) : undefined}
       ${round.isExam ? undefined : mistakesOf(grade)} ${passedOf(tests)}
       ${attemptsOf(grade, timeZone)} ${proofOf(grade, isAnonymous)}
     </main>`;
@@ -217,13 +220,15 @@ function stepsOf({ lines, points, worth }: StudentGrade): Markup {
 function failuresOf(
   tests: readonly ReportedTest[],
   { lab, isExam }: Gradebook['round'],
-  stories: StudentPageOptions['stories'],
+  { stories, acceptsPrograms = false }: StudentPageOptions,
 ): Markup | undefined {
   const detailsOf = (test: ReportedTest): Markup | undefined => {
     if (test.isHidden) return undefined;
     const links = stories?.get(test.id);
     if (links !== undefined) return storyOf(links);
-    return isExam || test.status !== 'failed' ? undefined : repeatCommand(lab, test);
+    return isExam || test.status !== 'failed'
+      ? undefined
+      : repeatCommand(lab, test, acceptsPrograms);
   };
   const missed = tests.filter(({ status }) => status !== 'passed');
   if (missed.length === 0) return undefined;
@@ -260,10 +265,14 @@ function failureCard(test: ReportedTest, details: Markup | undefined): Markup {
 }
 
 /** For a test without a story here: the command that repeats it. */
-function repeatCommand(lab: string, { id }: ReportedTest): Markup {
+function repeatCommand(lab: string, { id }: ReportedTest, acceptsPrograms: boolean): Markup {
+  const forPrograms = acceptsPrograms
+    ? html`For a program in another language, add <code>--bin</code> and its folder.`
+    : undefined;
   return html`<p class="place">
-    On your machine: <code>npx netsplit test ${lab} ${id}</code>. The grader used other seeds: if
-    the test passes there, add <code>--repeat 100</code>. A rare failure needs a larger number.
+    On your machine: <code>npx netsplit test ${lab} ${id}</code>. ${forPrograms} The grader used
+    other seeds: if the test passes there, add <code>--repeat 100</code>. A rare failure needs a
+    larger number.
   </p>`;
 }
 

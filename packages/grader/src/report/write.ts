@@ -20,6 +20,8 @@ import { type StoryLinks, studentPage } from './student-page.ts';
 
 export interface ReportOptions {
   readonly titles?: Titles;
+  /** Whether the round accepts programs in other languages. */
+  readonly acceptsPrograms?: boolean;
   /** Name of the assignment in Canvas and Moodle; default the round’s name. */
   readonly assignment?: string;
   readonly similar?: readonly ShownPair[];
@@ -101,7 +103,7 @@ async function reportFiles(
   book: Gradebook,
   options: ReportOptions,
 ): Promise<ReadonlyMap<string, FileContent>> {
-  const { titles, assignment, similar, similarNotes } = options;
+  const { titles, acceptsPrograms, assignment, similar, similarNotes } = options;
   const files = new Map<string, FileContent>();
   const linksOfStudent = new Map<StudentGrade, ReadonlyMap<string, StoryLinks>>();
   for (const grade of book.students) {
@@ -119,7 +121,10 @@ async function reportFiles(
       });
     }
     linksOfStudent.set(grade, links);
-    files.set(`${own}/report.html`, studentPage(grade, book, { titles, stories: links }));
+    files.set(
+      `${own}/report.html`,
+      studentPage(grade, book, { titles, acceptsPrograms, stories: links }),
+    );
     // Both give a platform a score.
     if (whyNoScore(grade, book.rubric) === undefined) {
       files.set(`${own}/results.json`, gradescopeResults(grade, { isForStudent: true }));
@@ -132,6 +137,7 @@ async function reportFiles(
     files.set('moodle.csv', moodleCsv(book, assignment));
     const feedback = await moodleFeedback(book, {
       titles,
+      acceptsPrograms,
       stories: (grade) => linksOfStudent.get(grade) ?? new Map(),
     });
     if (feedback !== undefined) files.set('moodle-feedback.zip', feedback);

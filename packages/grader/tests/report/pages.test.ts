@@ -42,11 +42,11 @@ const aClass = (isExam = false) =>
     },
   });
 
-const student = (isExam = false): string => {
+const student = (isExam = false, options = {}): string => {
   const all = aClass(isExam);
   const [ada] = all.students;
   if (ada === undefined) throw new Error('nobody was graded');
-  return studentPage(ada, all);
+  return studentPage(ada, all, options);
 };
 
 const count = (text: string, part: string): number => text.split(part).length - 1;
@@ -130,6 +130,8 @@ describe('the report for a student', () => {
     expect(student()).toContain('On your machine: <code>npx netsplit test raft B2</code>');
     expect(again(student())).toBe(count(student(), 'class="failure"') - 1);
     expect(again(student(true))).toBe(0);
+    expect(student()).not.toContain('--bin');
+    expect(student(false, { acceptsPrograms: true })).toContain('add <code>--bin</code>');
   });
 
   it('shows that a hidden test exists, and nothing else of it', () => {

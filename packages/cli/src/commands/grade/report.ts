@@ -213,6 +213,7 @@ export async function writeRoundReports(
   const changes = isAnonymous ? undefined : changesSinceReports(folder, book, scores);
   const written = await writeReports(folder, book, {
     titles: titlesOf(lab),
+    acceptsPrograms: round.settings.languages !== undefined,
     ...similar,
     // The output of submitted code may name its author.
     stories: isAnonymous ? [] : await failureStories(store, round, workTitles(desk.catalogue())),
