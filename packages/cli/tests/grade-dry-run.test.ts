@@ -7,20 +7,26 @@ import { expect, test } from 'vitest';
 import { typed } from './in-process.ts';
 import { LoneLab } from './lone-lab.ts';
 
-/** Round one has the files of ada and final, and `whose.csv` gives the second to Cy. */
-async function aGradedClass() {
+function aClass() {
   const lab = new LoneLab();
   const place = ['--lab', '.', '--out', 'out', '--unsafe-no-jail', '--no-trial'];
   lab.write('out/roster.csv', 'student,name\nada,Ada\nbob,Bob\ncy,Cy\ndi,Di\n');
   for (const path of ['d1/ada', 'd1/final', 'd2/bob', 'd2/final'])
     cpSync(join(lab.dir, 'solution'), join(lab.dir, path), { recursive: true });
-  await lab.netsplit(['grade', 'd1', '--round', 'one', '--tests', 'A1', '--seeds', '1', ...place]);
-  lab.write('out/whose.csv', 'name,file,student\nfinal,final,cy\n');
-  const dryRun = async (...words: string[]) => {
-    const { stdout, stderr, trouble } = await typed(lab, 'grade', ...words, ...place, '--dry-run');
+  const grade = async (...words: string[]) => {
+    const { stdout, stderr, trouble } = await typed(lab, 'grade', ...words, ...place);
     return `${stdout}${stderr}${trouble?.message ?? ''}`.replaceAll(/\s+/g, ' ');
   };
-  return { lab, dryRun };
+  return { lab, place, grade, dryRun: (...words: string[]) => grade(...words, '--dry-run') };
+}
+
+/** Round one has the files of ada and final, and `whose.csv` gives the second to Cy. */
+async function aGradedClass() {
+  const made = aClass();
+  const { lab, place } = made;
+  await lab.netsplit(['grade', 'd1', '--round', 'one', '--tests', 'A1', '--seeds', '1', ...place]);
+  lab.write('out/whose.csv', 'name,file,student\nfinal,final,cy\n');
+  return made;
 }
 
 test('a dry run knows the hand-ins, answers, tests and options of a round that has begun', async () => {
@@ -46,6 +52,7 @@ test('a dry run of --from shows the class that the new round would take, and beg
   const text = await dryRun('--round', 'two', '--from', 'one');
   expect(text).toContain('Round two would take 2 hand-ins from round one.');
   expect(text).toContain('Nothing handed in by Bob; Di ');
+  expect(text).toContain('Hand-ins: 2. Different solutions: 1.');
   expect(readdirSync(out)).toEqual(files);
   expect(await dryRun('--round', 'three', '--from', 'two')).toContain('There is no round two');
 
@@ -59,4 +66,30 @@ test('a dry run of --from shows the class that the new round would take, and beg
   } finally {
     await store.close();
   }
+});
+
+test('a dry run reads whose.csv before the first grading, and foresees a refusal of its options', async () => {
+  const { lab, dryRun } = aClass();
+  lab.write('out/whose.csv', 'name,file,student\nfinal,final,cy\n');
+  expect(await dryRun('d1')).toContain('Cy: d1/final');
+  expect(await dryRun('d1', '--resume')).toContain('would refuse this. No class is kept');
+  expect(await dryRun('d1', '--jobs', '0')).toContain('would refuse this. --jobs 0 needs');
+  lab.write('out/whose.csv', 'name,file,student\nfinal,final,cyy\n');
+  expect(await dryRun('d1')).toContain('no student "cyy"');
+  expect(readdirSync(join(lab.dir, 'out'))).toEqual(['roster.csv', 'whose.csv']);
+});
+
+test('a dry run names what a new roster or a mistyped round would cost', async () => {
+  const { lab, grade, dryRun } = await aGradedClass();
+  expect(await dryRun('d2', '--round', 'won')).toContain(
+    'Round won is new: it gets no hand-in and no decision of one.',
+  );
+  expect(await dryRun('d2', '--round', 'won', '--resume')).toContain('There is no round won');
+  expect(await grade('d2', '--round', 'won', '--resume')).toContain('There is no round won');
+
+  await typed(lab, 'grade', 'override', 'bob', '1', '--why', 'ill', '--out', 'out');
+  lab.write('out/roster.csv', 'student,name\ncy,Cy\ndi,Di\n');
+  const text = await dryRun('--resume', '--round', 'one');
+  expect(text).toContain('d1/ada has no student');
+  expect(text).toContain('Decision 1 has no effect: the class has no student bob.');
 });

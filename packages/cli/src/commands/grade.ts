@@ -76,7 +76,7 @@ export function define(command: Command, context: Context, finish: Finish): void
       'also accept programs in these languages: python,go,rust',
       languagesOf,
     )
-    .option('--resume', 'continue an existing class, and never begin one')
+    .option('--resume', 'continue an existing round, and refuse a mistyped class or round')
     .option(
       '--database <url>',
       'keep the class in PostgreSQL, so that workers on other machines can help',

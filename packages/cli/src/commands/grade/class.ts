@@ -12,6 +12,7 @@ import { InputError, UsageError } from '../../errors.ts';
 import { readRules, type RulesOptions } from './gradebook.ts';
 import { dryRun } from './dry-run.ts';
 import { carriedOptions, sayCarriedOver, warnOfLeftBehind } from './earlier-round.ts';
+import { expectFittingPlace, expectRoundToResume, type GradingOptions } from './grading-checks.ts';
 import { expectJail } from './jail.ts';
 import { chosen } from './one-submission.ts';
 import {
@@ -22,14 +23,7 @@ import {
   warnOf,
   warnOfOtherRound,
 } from './class-messages.ts';
-import {
-  openClassAt,
-  placeOf,
-  type PlaceOptions,
-  roundNamed,
-  untilStopped,
-  warnOfSuccessor,
-} from './chosen-class.ts';
+import { openClassAt, placeOf, untilStopped, warnOfSuccessor } from './chosen-class.ts';
 import { sayFollowUps } from './follow-ups.ts';
 import { sayFilesOfLeft } from './left-students.ts';
 import { ClassProgress } from './progress.ts';
@@ -41,20 +35,16 @@ import { replacedVerdicts, sayReplaced } from './replaced-verdicts.ts';
 import { warnOfUnfinishedRounds } from './unfinished.ts';
 import { sayWaitingFiles } from './hand-in-tables.ts';
 
-export interface ClassOptions extends PlaceOptions, RulesOptions {
+export interface ClassOptions extends GradingOptions, RulesOptions {
   readonly out?: string;
   readonly lab?: string;
   readonly hidden?: string;
   readonly runs?: number;
   readonly tests?: readonly string[];
-  readonly jobs?: number;
   /** How many failures of each submission the reports show. */
   readonly stories?: number;
   /** Languages that are accepted besides TypeScript. */
   readonly languages?: readonly Language[] | undefined;
-  readonly resume?: boolean;
-  /** The round whose class a new one begins with. */
-  readonly from?: string;
   readonly exam?: boolean;
   readonly dryRun?: boolean;
   readonly unsafeNoJail?: boolean;
@@ -89,15 +79,7 @@ export async function gradeTheClass(
   if (options.dryRun === true) return dryRun(paths, lab, wanted, options, context);
 
   const place = placeOf(options, desk.cwd);
-  if ('url' in place && options.round === undefined) {
-    throw new UsageError(
-      'A database may hold many rounds: name this one.',
-      'For one: --round raft-2026-autumn',
-    );
-  }
-  if (!('url' in place) && options.jobs === 0) {
-    throw new UsageError('--jobs 0 needs --database.', 'To grade here: --jobs 1 or more');
-  }
+  expectFittingPlace(options);
   const out = resolve(desk.cwd, options.out ?? 'results');
   // Finds mistakes in these files before hours of grading, not after.
   await readRules(await withNotedRules({ ...options, out }, wanted.name, context), context);
@@ -108,8 +90,7 @@ export async function gradeTheClass(
   const { signal, release } = untilStopped();
   try {
     const rounds = await store.rounds();
-    // Without hand-ins, a new round would give every student 0.
-    if (paths.length === 0 && options.from === undefined) roundNamed(wanted.name, rounds);
+    expectRoundToResume(wanted.name, rounds, paths, options);
     const carried =
       options.from === undefined ? {} : await carriedOptions(store, options.from, wanted, out);
     const { from } = carried;

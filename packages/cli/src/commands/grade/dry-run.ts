@@ -1,8 +1,9 @@
 import type { Lab } from '@netsplit/course';
-import type { RoundOptions } from '@netsplit/grader';
+import type { HandIn, RoundOptions } from '@netsplit/grader';
 import { type Language, LANGUAGES } from '@netsplit/languages/language';
 import type { Context } from '../../command.ts';
 import { ExitCode } from '../../exit-code.ts';
+import { lostDecisionWarnings } from './lost-decisions.ts';
 import { withNamedStudents } from './named-students.ts';
 import { plannedRound, type PlanOptions } from './planned-round.ts';
 import { otherTestsWarning } from './progress.ts';
@@ -23,14 +24,16 @@ export async function dryRun(
     attribute,
     examineJail,
     findClass,
+    gradebookOf,
     languageOfSubmission,
     otherTestsCheck,
     passedOverWarning,
+    PLAIN_RUBRIC,
     takeInHandIn,
     variantProblem,
   } = await import('@netsplit/grader');
-  const planned = await plannedRound(wanted, options, context);
-  const { roster, tests, refusal } = planned;
+  const planned = await plannedRound(paths, wanted, options, context);
+  const { roster, tests, kept, refusal } = planned;
   const handout = desk.handoutOf(lab);
   const found = [];
   const inside = await findClass(paths, wanted.lab);
@@ -47,11 +50,9 @@ export async function dryRun(
     attempt: 1,
     submission: submission?.hash ?? '',
   }));
-  const all = [
-    ...planned.handIns,
-    ...withNamedStudents(handIns, { round: wanted }, planned.answers),
-  ];
-  const matched = attribute(all, roster, planned.seen);
+  const earlier = kept?.handIns ?? [];
+  const all = [...earlier, ...withNamedStudents(handIns, { round: wanted }, planned.answers)];
+  const matched = attribute(all, roster, kept?.seen);
   const unclaimed = new Map(matched.unclaimed.map(({ handIn, why }) => [handIn.path, why]));
   const owners = new Map(
     matched.parties.flatMap(({ members, handIns: theirs }) =>
@@ -70,6 +71,15 @@ export async function dryRun(
     else if (doubt !== undefined) terminal.say(yellow(`${name}: ${desk.shown(path)}; ${doubt}`));
     else if (why === undefined) terminal.say(`${name}: ${desk.shown(path)}`);
   }
+  const listed = new Set(found.map(({ path }) => path));
+  for (const { handIn, why, isDecided } of matched.unclaimed) {
+    if (!isDecided && !listed.has(handIn.path))
+      terminal.say(yellow(`${desk.shown(handIn.path)} has no student: ${why}.`));
+  }
+  if (kept !== undefined) {
+    const book = gradebookOf({ ...kept, handIns: all, roster, rubric: PLAIN_RUBRIC, verdicts: [] });
+    for (const warning of lostDecisionWarnings(book)) terminal.say(yellow(warning));
+  }
   for (const { path, why } of inside.leftOut.filter(({ isUsual }) => isUsual !== true)) {
     terminal.say(dim(`${desk.shown(path)} is ignored: ${why}.`));
   }
@@ -85,16 +95,19 @@ export async function dryRun(
   }
   const otherTests = found.filter(otherTestsCheck(wanted.labDir)).map(({ student }) => student);
   if (otherTests.length > 0) terminal.say(yellow(otherTestsWarning(otherTests)));
-  const codes = new Set(found.flatMap(({ submission }) => submission?.hash ?? [])).size;
+  const repeated = handIns.filter((one) => earlier.some((old) => isSameHandIn(old, one)));
+  const codes = new Set(all.map(({ submission }) => submission).filter((hash) => hash !== '')).size;
   const failing =
     wanted.host === 'direct' ? [] : (await examineJail()).filter(({ holds }) => !holds);
   terminal.say();
   if (planned.note !== undefined) terminal.say(planned.note);
   terminal.say(
-    `Hand-ins: ${found.length}. Different solutions: ${codes}. Tests: ${tests.length}. Nothing was run or written.`,
+    `Hand-ins: ${all.length - repeated.length}. Different solutions: ${codes}. Tests: ${tests.length}. Nothing was run or written.`,
   );
   if (refusal !== undefined)
-    terminal.say(yellow(`The command would refuse this. ${refusal.message}\n${refusal.hint}`));
+    terminal.say(
+      yellow(`The command would refuse this. ${refusal.message}\n${refusal.hint ?? ''}`.trim()),
+    );
   for (const { what, found: why } of failing) {
     terminal.say(
       yellow(`This machine cannot grade: ${what} (${why}). See npx netsplit doctor --grading`),
@@ -117,6 +130,10 @@ export async function dryRun(
     canJail: failing.length === 0,
   });
   return ExitCode.ok;
+}
+
+function isSameHandIn(one: HandIn, other: HandIn): boolean {
+  return one.student === other.student && one.submission === other.submission;
 }
 
 function refusedLanguage(

@@ -10,7 +10,7 @@ export const WHOSE = 'whose.csv';
 
 /** The lines of `whose.csv`, of all rounds. Without a roster there are none. */
 export async function namedStudents(
-  store: ClassStore,
+  store: ClassStore | undefined,
   roster: readonly Student[] | undefined,
   { out, forgottenNames = [] }: RulesOptions & { readonly forgottenNames?: readonly string[] },
   { desk }: Context,
@@ -19,9 +19,11 @@ export async function namedStudents(
   const { readWhose, seenStudents } = await import('@netsplit/grader');
   const answered = new Set<string | undefined>(forgottenNames);
   const seen: Student[] = [];
-  for (const round of await store.rounds()) {
-    for (const { belongsTo } of await store.handIns(round)) answered.add(belongsTo);
-    seen.push(...(await seenStudents(store, round)));
+  if (store !== undefined) {
+    for (const round of await store.rounds()) {
+      for (const { belongsTo } of await store.handIns(round)) answered.add(belongsTo);
+      seen.push(...(await seenStudents(store, round)));
+    }
   }
   return readWhose(join(resolve(desk.cwd, out), WHOSE), roster, { answered, seen });
 }

@@ -2,9 +2,10 @@
 
 import { resolve } from 'node:path';
 import type {
-  AnotherRound,
   ClassStore,
+  Decision,
   HandIn,
+  KeptRound,
   Round,
   RoundOptions,
   Student,
@@ -12,114 +13,152 @@ import type {
 } from '@netsplit/grader';
 import type { Language } from '@netsplit/languages/language';
 import type { Context } from '../../command.ts';
-import { InputError } from '../../errors.ts';
+import { InputError, type Trouble, troubleOf } from '../../errors.ts';
 import { count } from '../../terminal/count.ts';
-import { placeOf, type PlaceOptions } from './chosen-class.ts';
+import { placeOf } from './chosen-class.ts';
 import { carriedOptions } from './earlier-round.ts';
 import { readRules, type RulesOptions } from './gradebook.ts';
+import { expectFittingPlace, expectRoundToResume, type GradingOptions } from './grading-checks.ts';
 import { namedStudents, withNamedStudents } from './named-students.ts';
 import { withNotedRules, withRoundRules } from './round-rules.ts';
 
-export interface PlanOptions extends PlaceOptions, RulesOptions {
-  /** The round whose class a new one begins with. */
-  readonly from?: string;
-}
+export type PlanOptions = GradingOptions & RulesOptions;
 
 interface PlannedRound {
   readonly tests: Round['tests'];
   readonly languages: readonly Language[];
   readonly roster: readonly Student[] | undefined;
-  /** The hand-ins that the round has before it reads a download. */
-  readonly handIns: readonly HandIn[];
-  /** The lines of earlier rosters. */
-  readonly seen: readonly Student[];
   /** The lines of `whose.csv`. */
   readonly answers: readonly Whose[];
-  /** Says where those hand-ins come from. */
-  readonly note?: string;
+  /** Absent if the round would begin empty. */
+  readonly kept: KeptClass | undefined;
+  /** Says how the round relates to those of the class. */
+  readonly note: string | undefined;
   /** The error with which the grading would end. */
-  readonly refusal?: AnotherRound;
+  readonly refusal: Trouble | undefined;
+}
+
+/** What a round has before it reads a download. */
+interface KeptClass {
+  readonly round: Round;
+  readonly handIns: readonly HandIn[];
+  readonly decisions: readonly Decision[];
+  /** The lines of earlier rosters. */
+  readonly seen: readonly Student[];
 }
 
 export async function plannedRound(
+  paths: readonly string[],
   wanted: RoundOptions,
   options: PlanOptions,
   context: Context,
 ): Promise<PlannedRound> {
-  const store = await keptClass(options, context);
+  const { expectSameOptions, termsOf } = await import('@netsplit/grader');
+  const store = await classToRead(options, context);
+  const opened = store === 'unknown' ? undefined : store;
   try {
-    if (store !== undefined) return await roundInClass(store, wanted, options, context);
+    const rounds = (await opened?.rounds()) ?? [];
+    const from = await sourceRound(opened, wanted, options, context);
+    const own = rounds.find(({ round }) => round.name === wanted.name);
+    const source = from ?? own;
+    const rules =
+      opened && source
+        ? await withRoundRules(options, opened, source, context)
+        : await withNotedRules(options, wanted.name, context);
+    const { roster } = await readRules(rules, context);
+    const answers = await namedStudents(opened, roster, options, context);
+    const terms = await termsOf(wanted, source);
+    const kept = opened && source && (await keptIn(opened, source, answers));
+    const refusal = refusalOf(() => {
+      expectFittingPlace(options);
+      if (store === undefined && options.resume === true) throw noClass(options);
+      if (opened !== undefined) expectRoundToResume(wanted.name, rounds, paths, options);
+      if (own !== undefined) expectSameOptions(own, wanted, terms);
+    });
+    const languages = wanted.languages ?? source?.settings.languages ?? [];
+    const note = noteOn(wanted.name, kept, rounds);
+    return { tests: terms.tests, languages, roster, answers, kept, note, refusal };
   } finally {
-    await store?.close();
+    await opened?.close();
   }
-  if (options.from !== undefined)
-    throw new InputError(`There is no round ${options.from}: no class is kept there.`);
-  return emptyRound(wanted, options, context);
 }
 
-/** A list of the download is useful also without the class, so only `--from` needs it. */
-async function keptClass(options: PlanOptions, context: Context): Promise<ClassStore | undefined> {
+/** Undefined if no class is kept. A list of the download is useful also if the class cannot be read, except with `--from`. */
+async function classToRead(
+  options: PlanOptions,
+  { desk, terminal }: Context,
+): Promise<ClassStore | 'unknown' | undefined> {
   const { ClassInUse, DatabaseUnavailable, lookAtClass, OlderClass } =
     await import('@netsplit/grader');
-  const isNeeded = options.from !== undefined;
-  if (!isNeeded && (options.out ?? options.database) === undefined) return undefined;
+  if ((options.out ?? options.database) === undefined) return undefined;
   try {
-    return await lookAtClass(placeOf(options, context.desk.cwd));
+    return await lookAtClass(placeOf(options, desk.cwd));
   } catch (error) {
     const kinds = [ClassInUse, DatabaseUnavailable, OlderClass, InputError];
-    if (isNeeded || !kinds.some((kind) => error instanceof kind)) throw error;
+    if (options.from !== undefined || !kinds.some((kind) => error instanceof kind)) throw error;
     const note = `This list leaves out the kept class. ${(error as Error).message}`;
-    context.terminal.aside(context.terminal.asideColours.yellow(note));
-    return undefined;
+    terminal.aside(terminal.asideColours.yellow(note));
+    return 'unknown';
   }
 }
 
-async function emptyRound(
+/** The round of `--from`, unless the new one has begun already. */
+async function sourceRound(
+  store: ClassStore | undefined,
   wanted: RoundOptions,
   options: PlanOptions,
-  context: Context,
-): Promise<PlannedRound> {
-  const { termsOf } = await import('@netsplit/grader');
-  const { roster } = await readRules(await withNotedRules(options, wanted.name, context), context);
-  const { tests } = await termsOf(wanted);
-  return { tests, languages: wanted.languages ?? [], roster, handIns: [], seen: [], answers: [] };
+  { desk }: Context,
+): Promise<KeptRound | undefined> {
+  if (options.from === undefined) return undefined;
+  if (store === undefined) throw noClass(options);
+  const out = resolve(desk.cwd, options.out ?? 'results');
+  return (await carriedOptions(store, options.from, wanted, out)).from;
 }
 
-async function roundInClass(
+function noClass({ out, database }: PlanOptions): InputError {
+  return new InputError(
+    `No class is kept ${database === undefined ? `in ${out ?? 'a folder'}` : 'in that database'}.`,
+    'Name the folder that a class was graded into (--out), or its database (--database).',
+  );
+}
+
+async function keptIn(
   store: ClassStore,
-  wanted: RoundOptions,
-  options: PlanOptions,
-  context: Context,
-): Promise<PlannedRound> {
-  const { AnotherRound, expectSameOptions, seenStudents, termsOf } =
-    await import('@netsplit/grader');
-  const out = resolve(context.desk.cwd, options.out ?? 'results');
-  const { from } =
-    options.from === undefined ? {} : await carriedOptions(store, options.from, wanted, out);
-  const kept = from ?? (await store.round(wanted.name));
-  if (kept === undefined) return emptyRound(wanted, options, context);
-  const { roster } = await readRules(await withRoundRules(options, store, kept, context), context);
-  const answers = await namedStudents(store, roster, options, context);
-  const terms = await termsOf(wanted, kept);
-  const handIns = withNamedStudents(await store.handIns(kept), kept, answers);
-  const counted = count(handIns.length, 'hand-in');
-  const planned = {
-    tests: terms.tests,
-    languages: wanted.languages ?? kept.settings.languages ?? [],
-    roster,
-    handIns,
-    seen: await seenStudents(store, kept),
-    answers,
-    note:
-      from === undefined
-        ? `Round ${wanted.name} has ${counted} already.`
-        : `Round ${wanted.name} would take ${counted} from round ${from.round.name}.`,
+  source: KeptRound,
+  answers: readonly Whose[],
+): Promise<KeptClass> {
+  const { seenStudents } = await import('@netsplit/grader');
+  return {
+    round: source.round,
+    handIns: withNamedStudents(await store.handIns(source), source, answers),
+    decisions: await store.decisions(source),
+    seen: await seenStudents(store, source),
   };
+}
+
+function refusalOf(check: () => void): Trouble | undefined {
   try {
-    if (from === undefined) expectSameOptions(kept, wanted, terms);
-    return planned;
+    check();
+    return undefined;
   } catch (error) {
-    if (!(error instanceof AnotherRound)) throw error;
-    return { ...planned, refusal: error };
+    const trouble = troubleOf(error);
+    if (trouble.kind === 'bug') throw error;
+    return trouble;
   }
+}
+
+function noteOn(
+  name: string,
+  kept: KeptClass | undefined,
+  rounds: readonly KeptRound[],
+): string | undefined {
+  if (kept === undefined) {
+    if (rounds.length === 0) return undefined;
+    const others = rounds.map(({ round }) => round.name).join(', ');
+    return `Round ${name} is new: it gets no hand-in and no decision of ${others}.`;
+  }
+  const handIns = count(kept.handIns.length, 'hand-in');
+  return kept.round.name === name
+    ? `Round ${name} has ${handIns} already.`
+    : `Round ${name} would take ${handIns} from round ${kept.round.name}.`;
 }

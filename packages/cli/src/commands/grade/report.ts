@@ -25,6 +25,7 @@ import { warnOfUnfinishedRegrade } from './unfinished.ts';
 import { warnOfUnused } from '../../terminal/unused-options.ts';
 import { timeWarnings } from './time-warnings.ts';
 import { sayWaitingFiles, writeHandInTables } from './hand-in-tables.ts';
+import { lostDecisionWarnings } from './lost-decisions.ts';
 import { namedStudents, storeNamedStudents } from './named-students.ts';
 
 interface ReportOptions extends PlaceOptions, RulesOptions {
@@ -311,21 +312,7 @@ export function saySummary(book: Gradebook, folder: string, { terminal, desk }: 
     terminal.say(yellow(`The time of ${name}${where} is not used: ${why}.`));
   }
   for (const warning of timeWarnings(book)) terminal.say(yellow(warning));
-  const ids = new Set(book.students.map(({ student }) => student.id.toLowerCase()));
-  for (const { decision, student } of [...book.rulings.overrides, ...book.rulings.comments]) {
-    if (ids.has(student.trim().toLowerCase())) continue;
-    terminal.say(
-      yellow(`Decision ${decision} has no effect: the class has no student ${student}.`),
-    );
-  }
-  for (const { decision, line, holder } of book.stranded ?? []) {
-    const now = holder.name === line.name ? 'another student of that name' : holder.name;
-    terminal.say(
-      yellow(
-        `Decision ${decision} has no effect: it was about ${line.name} as ${line.id}, and that is now ${now}. Withdraw it, and make it again for the right student.`,
-      ),
-    );
-  }
+  for (const warning of lostDecisionWarnings(book)) terminal.say(yellow(warning));
   const { voided, overrides, comments } = book.rulings;
   if (book.isAnonymous && voided.size + overrides.length + comments.length > 0) {
     terminal.say(
