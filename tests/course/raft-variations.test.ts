@@ -249,11 +249,14 @@ const SYNC_ON_A_TIMER: readonly Edit[] = [
 ];
 
 test.each([
+  'A29',
   'D45',
   'D46',
+  'D52',
   'E1.11',
   'E1.12',
   'E1.15',
+  'E1.23',
   'E2.15',
   'E2.18',
   'E2.29',
