@@ -1053,6 +1053,8 @@ it.each([
   ['C12', 'no-turn-while-there-is-news', /and no other has come.*in which you announce news/],
   ['C12', 'the-graft-wait-only-grows', /The repairs got slower.*a wait that grows/],
   ['D20', 'an-old-transfer-clears-the-number', /forget its number only when you join/],
+  ['A12', 'a-coin-with-a-hundred-contacts', /more than 100 contacts.*Set no limit/],
+  ['B21', 'an-awakening-rounds-its-activation', /Do not round it to the start of a cycle/],
   ['A10', 'never-tells-the-last-peer', /^s1's timer.*s1 has 3 peers/],
 ])('%s leads to the cause of the mutant %s', async (id, mutant, said) => {
   const labDir = join(import.meta.dirname, '../../labs/gossip');

@@ -5,18 +5,19 @@ import type { Gossip } from '../../contract.ts';
 import type { Manner } from '../../given.ts';
 import { TICKS_PER_CYCLE } from '../idle-ticks.ts';
 import { cycles, isRumour, mannerText, sites } from '../sites.ts';
+import { type Contact, expectLongInterests } from './long-interests.ts';
 
 /** All sites know the rumour, so each contact counts. Code may take another way for each kind. */
-const CONTACTS = [
+const CONTACTS: readonly Contact[] = [
   { counts: 'blind', isLost: false, which: 'contacts' },
   { counts: 'feedback', isLost: false, which: 'useless contacts' },
   { counts: 'feedback', isLost: true, which: 'contacts without an answer' },
-] as const;
+];
 
-/** With k = 1 the result is certain. With k = 8, no site has 25 contacts once in a hundred million runs. */
+/** With k = 1 the result is certain. */
 const COINS = [
-  { k: 1, count: 10, judged: 1, longest: 1 },
-  { k: 8, count: 450, judged: 24, longest: 25 },
+  { k: 1, count: 10, judged: 1 },
+  { k: 8, count: 450, judged: 24 },
 ] as const;
 
 /** The number of standard deviations that the test allows. */
@@ -32,14 +33,15 @@ export const coinOdds = labTest<Gossip>({
     for (const coin of COINS) {
       for (const contact of CONTACTS) await throwCoins(subject, seed, coin, contact);
     }
+    for (const contact of CONTACTS) await expectLongInterests(subject, seed, contact);
   },
 });
 
 async function throwCoins(
   subject: Subject<Gossip>,
   seed: number,
-  { k, count, judged, longest }: (typeof COINS)[number],
-  { counts, isLost, which }: (typeof CONTACTS)[number],
+  { k, count, judged }: (typeof COINS)[number],
+  { counts, isLost, which }: Contact,
 ): Promise<void> {
   const manner: Manner = { counts, by: 'coin', k };
   const cluster = sites(subject, count, {
@@ -68,12 +70,5 @@ async function throwCoins(
     Math.abs(ends - expected) <= DEVIATIONS * Math.sqrt(expected * (1 - 1 / k)),
     `of ${throws} ${which}, ${ends} ended the interest (${mannerText(manner)}): ${k === 1 ? 'all' : `about ${Math.round(expected)}`} should`,
     ends > expected ? cluster.outputs('tired')[0] : contacts.at(-1),
-  );
-  const most = Math.max(...made);
-  cluster.expect(
-    most >= longest,
-    `none of ${count} sites made more than ${most} ${which} (${mannerText(manner)}): about ${Math.round(count * (1 - 1 / k) ** most)} should`,
-    cluster.outputs('tired').at(-1),
-    'With a coin, only this.random.chance(1 / k) ends the interest. Set no limit on the number of contacts.',
   );
 }

@@ -5,6 +5,14 @@ import type { AntiEntropy } from '../../contract.ts';
 import { compareStamps, CYCLE_MS, type DeathCertificate } from '../../given.ts';
 import { changes, stampText, type Replicas } from '../replicas.ts';
 
+/** A site may round its clock to whole milliseconds. */
+const ROUNDING_MS = 1;
+
+const SET_IT_NOW =
+  'A deletion and an awakening set activatedMs to this.now(): it is the time at which ACTIVE_MS begin. A site that gets the certificate leaves activatedMs as it is.';
+const DO_NOT_ROUND =
+  'A deletion and an awakening set activatedMs to this.now(). Do not round it to the start of a cycle: all sites count ACTIVE_MS from it.';
+
 /** Checks the certificates in all updates of a run. */
 export function expectUnchangedCertificates(cluster: Replicas, advice?: string): void {
   for (const act of cluster.sent()) {
@@ -46,12 +54,14 @@ function expectUnchanged(
     .outputs('awakened')
     .filter((one) => isOfIt(one) && one.event <= act.event);
   const last = awakenings.at(-1);
-  // A site may count the age of a certificate in whole cycles.
+  const offMs = Math.min(
+    ...[deleted, ...awakenings].map(({ atMs }) => Math.abs(activatedMs - atMs)),
+  );
+  const isRounded = offMs < CYCLE_MS && activatedMs % CYCLE_MS === 0;
   cluster.expect(
-    [deleted, ...awakenings].some(({ atMs }) => Math.abs(activatedMs - atMs) <= CYCLE_MS),
+    offMs <= ROUNDING_MS,
     `${deletion} was at ${deleted.atMs} ms, and its certificate ${last === undefined ? 'has not awakened' : `last awakened at ${last.atMs} ms`}. ${act.node} sent it with the activation ${activatedMs} ms`,
     act,
-    advice ??
-      'A deletion and an awakening set activatedMs to this.now(): it is the time at which ACTIVE_MS begin. A site that gets the certificate leaves activatedMs as it is.',
+    isRounded ? DO_NOT_ROUND : offMs < CYCLE_MS ? SET_IT_NOW : (advice ?? SET_IT_NOW),
   );
 }
