@@ -211,6 +211,93 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
     ],
   ],
   [
+    'a leave that is forgotten when the members change',
+    'F8',
+    /has deleted k1, its only key.*Keep the id of a leave/,
+    [
+      'member.ts',
+      'this.handovers.clear();',
+      'if (this.handovers.size > 0) this.leaving = null; this.handovers.clear();',
+    ],
+  ],
+  [
+    'a leave that is refused when the members change',
+    'F8',
+    /said refused.*A leave waits for its handovers/,
+    [
+      'member.ts',
+      'this.handovers.clear();',
+      "if (this.leaving !== null && this.handovers.size > 0) { this.respond(this.leaving, { kind: 'refused' }); this.leaving = null; } this.handovers.clear();",
+    ],
+  ],
+  [
+    'a key that is dropped when the members change',
+    'F8',
+    /It has deleted k12\W+Delete a key only when/,
+    [
+      'member.ts',
+      'this.handovers.clear();',
+      'for (const key of this.handovers.keys()) this.kept.delete(key); this.handovers.clear();',
+    ],
+  ],
+  [
+    'a keeper that does not confirm a key that it has',
+    'F8',
+    /n2 got "one" from n3 .* and sent nothing back/,
+    [
+      'member.ts',
+      'if (keeper === this.id) this.keep(key, versions);',
+      'if (purpose.startsWith(HANDOVER) && this.kept.has(key)) return; if (keeper === this.id) this.keep(key, versions);',
+    ],
+  ],
+  [
+    'a leaving node that ignores confirmations',
+    'F8',
+    /no message was lost.*although it is no member/,
+    [
+      'member.ts',
+      'const { kind } = message;',
+      'const { kind } = message; if (!this.isMember()) return;',
+    ],
+  ],
+  [
+    'a leaving node that sends nothing',
+    'F8',
+    /has not sent "one" to n1 since it was asked to leave/,
+    [
+      'member.ts',
+      'if (keepers.includes(this.id)) continue;',
+      'if (keepers.includes(this.id) || !this.isMember()) continue;',
+    ],
+  ],
+  [
+    'a timer that stops at a leave',
+    'F8',
+    /did not arrive.*Keep that timer running/,
+    [
+      'member.ts',
+      'this.setTimer(SETTLE, SETTLE_EVERY_MS);',
+      'if (this.isMember()) this.setTimer(SETTLE, SETTLE_EVERY_MS); else this.cancelTimer(SETTLE);',
+    ],
+  ],
+  [
+    'a handover that is ignored beside an old copy',
+    'F8',
+    /n1 got "two" in #\d+, and does not have it/,
+    [
+      'member.ts',
+      'if (keeper === this.id) this.keep(key, versions);',
+      'if (purpose.startsWith(HANDOVER) && this.kept.has(key)); else if (keeper === this.id) this.keep(key, versions);',
+    ],
+    ['member.ts', 'this.compareWithSomebody();', ''],
+  ],
+  [
+    'a write without its past, in a test of handovers',
+    'F8',
+    /First make F2 pass.*the handover is not the cause/,
+    ['member.ts', 'past: request.context', 'past: []'],
+  ],
+  [
     'a join whose number of copies is forgotten',
     'F1',
     /has not sent the value to .*take that number from the join/,
@@ -454,6 +541,11 @@ it.each([
   ['F7', 'hands-over-one-version', /sends every version of a key/],
   ['G8', 'an-orphaned-hint-replaces-the-copy', /Reconcile such a hint with your copy/],
   ['E12', 'a-join-drops-the-requests', /asked to join again.*keeps its waiting requests/],
+  ['F8', 'a-former-keeper-confirmed', /confirmation of a former keeper does not count/],
+  ['F8', 'confirmations-outlast-a-write', /covers only the versions that were sent/],
+  ['F8', 'waits-for-a-keeper-that-left', /Begin its handover anew in onMembers/],
+  ['F8', 'last-writer-wins', /n2 had "two" before it left, so the handover is not the cause/],
+  ['F8', 'replicas-repeat-a-node', /asked to write one.*First make F1 and F2 pass/],
   ['F12', 'context-of-the-own-copy', /now finds \["three"\]/],
 ])('%s leads to the cause of the mutant %s', async (id, mutant, said) => {
   const labDir = join(import.meta.dirname, '../../labs/consistent-hashing');

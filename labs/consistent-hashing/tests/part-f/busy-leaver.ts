@@ -2,6 +2,7 @@ import type { Subject } from '@netsplit/harness';
 import type { ConsistentHashing } from '../../contract.ts';
 import { keyWithWalk } from '../backlog.ts';
 import { kept, put, type Store, stored, storeOf } from '../store.ts';
+import { expectStillLeaving } from './early-leave.ts';
 
 /** These writes and their retries reach n2 between any handover and its confirmation. */
 const WRITES = 20;
@@ -24,13 +25,12 @@ export async function leaveWhileWritesArrive(subject: Subject<ConsistentHashing>
   if ((await kept(store, 'n2', written)).values.length === 0) return;
   store.heal();
   cutAllToN3(store);
-  await store.runFor(500);
-  store.expect(
-    !leave.answered,
-    `n2 was asked to leave, and then took writes of ${written}. It has not reached the new keeper n3 since, and said ${leave.response?.kind}`,
-    leave,
-    'A key may have arrived whose handover has not begun yet. Answer a leave when you keep no key, not when no handover is open.',
-  );
+  await expectStillLeaving(store, leave, 500, {
+    key: written,
+    story: `n2 was asked to leave, and then took writes of ${written}. It has not reached the new keeper n3 since, and`,
+    ifKept:
+      'Answer a leave only when you keep no key at all. One confirmed key is not enough, and neither is that no handover is open: a key may have arrived whose handover has not begun yet.',
+  });
 }
 
 function cutAllToN3(store: Store): void {

@@ -3,7 +3,9 @@
 import type { Subject } from '@netsplit/harness';
 import type { ConsistentHashing } from '../../contract.ts';
 import { keyWithWalk } from '../backlog.ts';
+import { contains, replyTo } from '../causes/sent-values.ts';
 import { type Asked, found, kept, put, type Store, stored, storeOf } from '../store.ts';
+import { expectStillLeaving, WAIT_FOR_ALL } from './early-leave.ts';
 
 const KEY = keyWithWalk(['n3', 'n2', 'n4', 'n1'], ['n2', 'n3', 'n4', 'n1']);
 
@@ -18,13 +20,24 @@ export async function loseAKeeperThatConfirmed(subject: Subject<ConsistentHashin
   const { store, leave } = await halfHandedOver(subject);
   connectOnly(store, 'n1', 'n2', 'n3');
   store.request('n2', { kind: 'leave' });
-  await store.runFor(1000);
-  store.expect(
-    !leave.answered,
-    `n3 was asked to leave, and had to hand ${KEY} to n2 and n4. Then n2 left, and n1 took its place. n4 was cut off all the time, and n3 said ${leave.response?.kind}`,
-    leave,
-    'The confirmation of a former keeper does not count. Delete a key only when each of its present keepers has confirmed it.',
+  await expectStillLeaving(store, leave, 1000, {
+    key: KEY,
+    story: `n3 was asked to leave, and had to hand ${KEY} to n2 and n4. Then n2 left, and n1 took its place. n4 was cut off all the time, and n3`,
+    ifDeleted: () =>
+      isAnsweredAfterN1(store, leave)
+        ? `The confirmation of a former keeper does not count. ${WAIT_FOR_ALL}`
+        : WAIT_FOR_ALL,
+  });
+}
+
+/** Whether n1 could confirm the key before the answer. Only then are there as many confirmations as keepers. */
+function isAnsweredAfterN1(store: Store, leave: Asked): boolean {
+  const [arrival] = store.delivered(
+    ({ node, from, message }) =>
+      node === 'n1' && from === 'n3' && contains(message, { key: KEY, value: 'one' }),
   );
+  const reply = arrival && replyTo(store, arrival);
+  return reply !== undefined && reply.atMs <= (leave.answeredAtMs ?? -1);
 }
 
 export async function writeAfterAConfirmation(subject: Subject<ConsistentHashing>): Promise<void> {
@@ -47,13 +60,12 @@ async function writeToTheLeaver(
   // A former keeper need not take the write.
   if (!(await kept(store, 'n3', KEY)).values.includes('two')) return;
   connectOnly(store, 'n3', 'n4');
-  await store.runFor(500);
-  store.expect(
-    !leave.answered,
-    `n3 was asked to leave, and had to hand ${KEY} to n2 and n4. Then it took ${told}. It has not reached n2 since, and said ${leave.response?.kind}`,
-    leave,
-    'A confirmation covers only the versions that were sent. When you take a write during a handover, all keepers have to confirm the key again.',
-  );
+  await expectStillLeaving(store, leave, 500, {
+    key: KEY,
+    story: `n3 was asked to leave, and had to hand ${KEY} to n2 and n4. Then it took ${told}. It has not reached n2 since, and`,
+    ifDeleted: () =>
+      'A confirmation covers only the versions that were sent. When you take a write during a handover, all keepers have to confirm the key again.',
+  });
 }
 
 async function halfHandedOver(subject: Subject<ConsistentHashing>): Promise<Handover> {
@@ -62,13 +74,10 @@ async function halfHandedOver(subject: Subject<ConsistentHashing>): Promise<Hand
   const { context } = await found(store, 'n3', KEY, 2);
   connectOnly(store, 'n2', 'n3');
   const leave = store.request('n3', { kind: 'leave' });
-  await store.runFor(1000);
-  store.expect(
-    !leave.answered,
-    `n3 was asked to leave, and had to hand ${KEY} to n2 and n4. n4 was cut off, and n3 said ${leave.response?.kind}`,
-    leave,
-    'Delete a key when all of its keepers have confirmed it. Answer a leave when you have no key left.',
-  );
+  await expectStillLeaving(store, leave, 1000, {
+    key: KEY,
+    story: `n3 was asked to leave, and had to hand ${KEY} to n2 and n4. n4 was cut off, and n3`,
+  });
   return { store, leave, context };
 }
 

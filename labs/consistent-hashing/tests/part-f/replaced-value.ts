@@ -3,11 +3,24 @@
 import type { Subject } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { ConsistentHashing } from '../../contract.ts';
-import { answered, type Asked, EVENTUALLY_MS, eventually, found, kept } from '../store.ts';
+import { contains } from '../causes/sent-values.ts';
+import { type Asked, EVENTUALLY_MS, eventually, found, kept } from '../store.ts';
 import { listed, put, type Store, stored, storeOf } from '../store.ts';
+import { WAIT_FOR_ALL } from './early-leave.ts';
+import { expectHandoverEnds } from './open-leave.ts';
 
 const CONFIRM_IT =
   'Confirm a version also if reconcile drops it because you have the write that replaced it. Its sender waits until you do.';
+
+const REPLACING = { key: 'k1', value: 'two' };
+
+interface Scene {
+  readonly store: Store;
+  readonly leave: Asked;
+  /** The values of the writer before the leave. */
+  readonly written: readonly string[];
+  readonly hasLeftInTheCut: boolean;
+}
 
 /** n2 gets "two" first, and then a retry of the write that "two" has replaced. */
 export async function deliverAReplacedWrite(subject: Subject<ConsistentHashing>): Promise<void> {
@@ -43,16 +56,45 @@ export async function deliverAReplacedWrite(subject: Subject<ConsistentHashing>)
 
 /** n1 misses the write that replaces its value, and gets that write from the handover of n2. */
 export async function replaceACopyByAHandover(subject: Subject<ConsistentHashing>): Promise<void> {
-  const { store, leave } = await leaveAfterAWriteAt(subject, 'n2');
-  await answered(store, leave);
+  const scene = await leaveAfterAWriteAt(subject, 'n2');
+  const { store, leave } = scene;
+  const story = 'n1 was cut off when a client replaced "one" under k1 with "two"';
+  await expectHandoverEnds(store, leave, {
+    ...REPLACING,
+    keepers: ['n1'],
+    story: `${story}. The cut lasted for more than two seconds of the leave`,
+    advice:
+      'A keeper confirms a handover also if that replaces its own value. The leaving node takes the confirmation however late it comes.',
+  });
   const { values } = await kept(store, 'n1', 'k1');
   store.expect(
     String(values) === 'two',
-    `n1 was cut off when a client replaced "one" under k1 with "two". Then n2, the only other keeper, left and said done. Now n1 has ${listed(values)} instead of "two"`,
+    `${story}. Then n2, the only other keeper, left and said ${leave.response?.kind}. Now n1 has ${listed(values)} instead of "two"`,
     store.operations.at(-1),
-    values.includes('two')
-      ? 'The handover has arrived, but has replaced nothing. Send each version with its past, and let the keeper store reconcile([...own, ...arrived]).'
-      : 'A handover goes to all keepers, also to those that kept the key before: they may have missed a write. Each reconciles it with its own copy.',
+    whyNotReplaced(scene, values),
+  );
+}
+
+/** @param values those of n1 after the leave */
+function whyNotReplaced(
+  { store, written, hasLeftInTheCut }: Scene,
+  values: readonly string[],
+): string | undefined {
+  if (String(written) !== 'two') {
+    return `First make F2 pass. n2 had ${listed(written)} before it left, so the handover is not the cause. A write has the client's context as its past, and a keeper stores reconcile([...own, ...arrived]).`;
+  }
+  if (values.includes('two')) {
+    return 'The handover has arrived, but has replaced nothing. Send each version with its past, and let the keeper store reconcile([...own, ...arrived]).';
+  }
+  if (hasLeftInTheCut) {
+    return `n2 answered before it could reach n1. ${WAIT_FOR_ALL} A keeper that kept the key before has to confirm it, too: it may have missed a write.`;
+  }
+  const [arrival] = store.delivered(
+    ({ node, message }) => node === 'n1' && contains(message, REPLACING),
+  );
+  return (
+    arrival &&
+    `n1 got "two" in #${arrival.event}, and does not have it. A keeper reconciles a handover with its own copy, also if it has the key already.`
   );
 }
 
@@ -75,15 +117,16 @@ export async function handOverAReplacedValue(subject: Subject<ConsistentHashing>
 async function leaveAfterAWriteAt(
   subject: Subject<ConsistentHashing>,
   writer: NodeId,
-): Promise<{ readonly store: Store; readonly leave: Asked }> {
+): Promise<Scene> {
   const store = await storeOf(subject, { nodes: 2, copies: 2 });
   await stored(store, writer, 'k1', 'one', { w: 2 });
   const { context } = await found(store, writer, 'k1', 2);
   store.partition(['n1'], ['n2']);
   await stored(store, writer, 'k1', 'two', { context });
+  const { values: written } = await kept(store, writer, 'k1');
   const leave = store.request('n2', { kind: 'leave' });
   // A member may go on sending a write for a while after its answer, which hides a faulty handover.
   await store.runFor(2330);
   store.heal();
-  return { store, leave };
+  return { store, leave, written, hasLeftInTheCut: leave.answered };
 }
