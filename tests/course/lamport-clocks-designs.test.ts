@@ -105,6 +105,11 @@ test.each<Row>([
   ['C11', 'delayed acknowledgements', DELAYED],
   ['C6', 'heartbeats in place of acknowledgements', BEATING_CONTENDER],
   ['E4', 'heartbeats in place of acknowledgements', beatingProcess()],
+  ['C9', 'acknowledgements in place of releases', RICART_AGRAWALA],
+  ['C9', 'delayed acknowledgements', DELAYED],
+  ['C9', 'heartbeats in place of acknowledgements', BEATING_CONTENDER],
+  ['E10', 'heartbeats in place of acknowledgements', beatingProcess()],
+  ['E11', 'heartbeats in place of acknowledgements', beatingProcess()],
   ['D12', 'vectors of changed entries', [sendsEntries('count !== this.last?.[process]')]],
 ])('%s passes %s', async (id, _design, edits) => {
   expect(sentencesOf(await failuresWith(LAB, edits, id))).toEqual([]);

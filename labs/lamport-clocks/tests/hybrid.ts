@@ -5,6 +5,7 @@ import type { NodeId } from '@netsplit/simulator';
 import type { HybridClocks } from '../contract.ts';
 import type { HybridTime } from '../given.ts';
 import { blameMissingEvent } from './causes/missing-event.ts';
+import { withOwnMessage } from './causes/own-message.ts';
 
 export type HybridStamped = OutputAct<HybridClocks, 'stamped'>;
 
@@ -31,12 +32,15 @@ export function expectHybridTimes(cluster: Cluster<HybridClocks>): void {
     const { l, c, physical } = event.data;
     const past = stamped.filter((other) => cluster.happenedBefore(other.event, event.event));
     const notEarlier = past.find((other) => compareTimes(other.data, event.data) >= 0);
-    cluster.expect(
-      notEarlier === undefined,
-      `${notEarlier && stampText(notEarlier)} happened before ${stampText(event)}, and its time is not smaller`,
-      event,
-      notEarlier?.data.l === l ? ruleOfC(event) : ruleOfL(event),
-    );
+    if (notEarlier !== undefined) {
+      const rule = notEarlier.data.l === l ? ruleOfC(event) : ruleOfL(event);
+      cluster.expect(
+        false,
+        `${stampText(notEarlier)} happened before ${stampText(event)}, and its time is not smaller`,
+        event,
+        withOwnMessage(rule, cluster, event.event),
+      );
+    }
     cluster.expect(
       l >= physical,
       `${stampText(event)} is behind the clock on its wall, which it may never be`,

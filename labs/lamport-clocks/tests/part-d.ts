@@ -294,6 +294,9 @@ function inCausalOrder(histories: Histories): true | string {
       const before = delivered.slice(0, delivered.indexOf(sender));
       const missing = causes.find((cause) => !before.includes(cause));
       if (missing === undefined) continue;
+      if (missing === node) {
+        return `${node} delivered the broadcast of ${sender} before its own, which it had already sent: a sender delivers its own broadcast at once, in onRequest`;
+      }
       return `${node} delivered the broadcast of ${sender} before that of ${missing}, which ${sender} had delivered when it made its own`;
     }
   }

@@ -5,6 +5,7 @@ import type { NodeId } from '@netsplit/simulator';
 import type { VectorClocks } from '../contract.ts';
 import type { Relation, Vector, VectorMessage } from '../given.ts';
 import { blameMissingEvent } from './causes/missing-event.ts';
+import { withOwnMessage } from './causes/own-message.ts';
 
 export type VectorStamped = OutputAct<VectorClocks, 'stamped'>;
 
@@ -46,7 +47,7 @@ export function expectVectorsTellCausality(cluster: Cluster<VectorClocks>): void
       false,
       `${eventText(event, cluster)} should have the vector ${vectorText(past, cluster.nodes)}: so many events of each process are in its past, itself included`,
       event,
-      adviceFor(cluster, event, past),
+      withOwnMessage(adviceFor(cluster, event, past), cluster, event.event),
     );
   }
 }

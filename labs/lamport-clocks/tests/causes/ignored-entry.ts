@@ -1,6 +1,6 @@
 // Part D: explains a delivery before its causes, where the vector of the broadcast counts them.
 
-import type { Cluster, StallCause } from '@netsplit/harness';
+import type { Cluster, OutputAct, StallCause } from '@netsplit/harness';
 import type { CausalBroadcast } from '../../contract.ts';
 import { handedOver } from './payloads.ts';
 
@@ -21,7 +21,7 @@ export function ignoredEntry(
       ? 'The delivery came from a timer, and no timeout may free a broadcast. '
       : '';
     const missing =
-      had(ahead) === 0
+      had(ahead) === 0 && (timer !== '' || !waitedForAMissingEntry(cluster, delivery))
         ? `${node} may have no entry for ${ahead} yet, and a comparison with undefined is always false: write (delivered[name] ?? 0). `
         : '';
     return {
@@ -31,4 +31,21 @@ export function ignoredEntry(
     };
   }
   return undefined;
+}
+
+/** Whether the broadcast was held back on arrival, when all that it lacked came from processes that the receiver had no entry for. */
+function waitedForAMissingEntry(
+  cluster: Cluster<CausalBroadcast>,
+  { node, event, data }: OutputAct<CausalBroadcast, 'delivered'>,
+): boolean {
+  const arrival = handedOver(cluster.acts, data.from, node)[data.number - 1];
+  if (arrival === undefined || arrival.act.event === event) return false;
+  const before = cluster
+    .outputs('delivered')
+    .filter((act) => act.node === node && act.event < arrival.act.event);
+  return cluster.nodes.every((from) => {
+    const had = before.filter((act) => act.data.from === from).length;
+    if (from === data.from) return had === data.number - 1;
+    return had === 0 || had >= (arrival.payload.vector[from] ?? 0);
+  });
 }

@@ -36,6 +36,6 @@ export function ignoredReceipt({
   return {
     why: `${node} got ${NAMES[got.payload.kind]} with the time ${got.payload.time} at #${got.act.event}, and then sent ${NAMES[sent.payload.kind]} with the time ${sent.payload.time}, at #${sent.act.event}`,
     advice:
-      "IR2 holds for requests, acknowledgements and releases alike. In onDelivery, take the greater of your time and the message's, and add 1, before you look at its kind. Each message that you send carries the time of your clock.",
+      "IR2 holds for requests, acknowledgements and releases alike. In onDelivery, take the greater of your time and the message's, and add 1, before you look at its kind or at your own state. Each message that you send carries the time of your clock.",
   };
 }

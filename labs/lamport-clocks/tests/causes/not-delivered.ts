@@ -5,6 +5,7 @@ import type { NodeId } from '@netsplit/simulator';
 import type { CausalBroadcast, TotalOrderBroadcast } from '../../contract.ts';
 import type { Broadcasting } from '../broadcast.ts';
 import { vectorText } from '../vectors.ts';
+import { withEarlyWord } from './early-word.ts';
 import { linksBypassed } from './link-misuse.ts';
 import { type Carried, handedOver, transmitted } from './payloads.ts';
 import { timeWentBack } from './went-back.ts';
@@ -13,6 +14,8 @@ import { timeWentBack } from './went-back.ts';
 const LONGEST_BEAT_MS = 100;
 const COUNT_DELIVERIES =
   'The vector of a broadcast counts the broadcasts that its sender has delivered, and itself. So raise the entry of a process at each delivery of one of its broadcasts, and keep the other entries. Count no receipts, and nothing that the sender still holds back.';
+const DELIVER_WHAT_IS_SETTLED =
+  "Keep each broadcast in the queue, your own too, under the time of its sending and the sender's name. After every message, deliver from the front of the queue until its first is not settled. Keep what you have heard, also when the queue is empty. Wait for a word of each of this.peers, and not for one of yourself. Compare times as numbers: as texts, 10 is smaller than 9.";
 const COPY_THE_VECTOR =
   'If a broadcast waits before it is sent, keep a copy of its vector with it: { ...vector }. Your own vector goes on counting meanwhile.';
 
@@ -231,13 +234,11 @@ export function whyNotSettled(
   }
   const settled = `${lacks}. No broadcast that it lacks has a smaller time, and it has heard something later from every other process`;
   const missed = missedLook(cluster, node, from, time) ?? tieDelivered(cluster, node, time);
-  if (missed !== undefined) return { ...missed, sentence: `${settled}. ${missed.sentence}` };
-  return {
-    sentence: settled,
-    at,
-    advice:
-      "Keep each broadcast in the queue, your own too, under the time of its sending and the sender's name. After every message, deliver from the front of the queue until its first is not settled. Keep what you have heard, also when the queue is empty. Wait for a word of each of this.peers, and not for one of yourself. Compare times as numbers: as texts, 10 is smaller than 9.",
-  };
+  const cause =
+    missed === undefined
+      ? { sentence: settled, at, advice: DELIVER_WHAT_IS_SETTLED }
+      : { ...missed, sentence: `${settled}. ${missed.sentence}` };
+  return withEarlyWord(cause, cluster, node, receiptAt(node)?.event);
 }
 
 /** Finds that the last broadcast that a process delivered has this time too. */

@@ -51,12 +51,21 @@ export function passedOver(
     };
   }
   if (release === undefined) {
-    return { why, advice: longWait(acts, entry, other) + several + ORDER_OF_THE_QUEUE };
+    const times = [data.time, ...waiting.map(({ payload }) => payload.time)];
+    const asTexts = orderAsTexts(request.payload.time, times);
+    return { why, advice: longWait(acts, entry, other) + several + ORDER_OF_THE_QUEUE + asTexts };
   }
   return {
     why: `${why}. The release that it got at #${release.act.event} was for an earlier request of ${other}`,
     advice: `${several}Rule 4: a process may have several requests in the queue, and its release takes out only the earliest of them. ${ORDER_OF_THE_QUEUE}`,
   };
+}
+
+/** If a greater time comes before `time` in the order of texts, says so. */
+function orderAsTexts(time: number, others: readonly number[]): string {
+  const greater = others.find((other) => other > time && String(other) < String(time));
+  if (greater === undefined) return '';
+  return ` Compare times as numbers: sort() without a function takes them as texts, and as texts, ${greater} comes before ${time}.`;
 }
 
 /** If the latest request that the entering process had got from `other` is old, says so: it may have expired. */

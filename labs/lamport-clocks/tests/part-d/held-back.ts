@@ -3,7 +3,7 @@
 import { labTest, type Cluster, type Subject } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { CausalBroadcast } from '../../contract.ts';
-import { whyHeldBack } from '../causes/not-delivered.ts';
+import { ownNotDelivered, whyHeldBack } from '../causes/not-delivered.ts';
 import { CAUSAL_BROADCAST, causalOrder, everythingIsDelivered } from '../part-d.ts';
 import { A_TIMER_IS_PUT_OFF, EVERY_MS, isReachedInAStream, STREAM_MS } from '../stream.ts';
 
@@ -26,6 +26,7 @@ export const nothingDueIsHeldBack = labTest<CausalBroadcast>({
     await expectAnOldAnswerHidesNoCause(subject);
     await expectASendersOrderKept(subject);
     await expectDeliveryInAStream(subject);
+    await expectOwnDeliveredAtOnce(subject);
   },
 });
 
@@ -118,6 +119,16 @@ async function expectDeliveryInAStream(subject: Subject<CausalBroadcast>): Promi
     arrival ?? cluster.operations[0],
     `A broadcast must not wait for a pause between broadcasts. ${A_TIMER_IS_PUT_OFF}`,
   );
+}
+
+/** p4 holds an answer back, and makes a broadcast. No further broadcast comes that would make it look at what waits. */
+async function expectOwnDeliveredAtOnce(subject: Subject<CausalBroadcast>): Promise<void> {
+  const cluster = withAQuestion(subject, ['p4']);
+  cluster.request('p2', { kind: 'broadcast', text: 'answer' }, { atMs: 10 });
+  cluster.request('p4', { kind: 'broadcast', text: 'remark' }, { atMs: 30 });
+  await cluster.runFor(100);
+  const cause = ownNotDelivered(cluster);
+  if (cause !== undefined) cluster.expect(false, cause.sentence, cause.at, cause.advice);
 }
 
 /** p1 broadcasts a question that does not reach some processes. */

@@ -16,6 +16,7 @@ import { ALIKE_NAMES, DIFFERENT_NAMES_NEVER_TIE, NAMES_ARE_TEXTS } from '../many
 import { lettered, namedAlike, numbered } from '../many-peers.ts';
 import { contenders, everyoneIsServed } from '../part-c.ts';
 import { everythingIsDelivered, processes } from '../part-e.ts';
+import { expectNoTieWithAWord } from '../part-e/ties-after-a-word.ts';
 import {
   aboutSimilarNames,
   expectReleasesKeptApart,
@@ -110,6 +111,7 @@ const elevenBroadcasters = labTest<TotalOrderBroadcast>({
       }
       await everythingIsDelivered(odd, 5000);
     }
+    await expectNoTieWithAWord(subject);
   },
 });
 
