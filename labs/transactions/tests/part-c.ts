@@ -12,6 +12,7 @@ import { transact } from '../scenarios/clusters.ts';
 import { anomalyUnder, everyRun } from './every-run.ts';
 import { ends } from './run.ts';
 import { idleHolder } from './part-c/idle-client.ts';
+import { overtakenReads } from './part-c/overtaken-reads.ts';
 import { statementsEnd } from './part-c/statement-rules.ts';
 import { aMessageWasCut, networkFaults, someEnded, transactions, unreliable } from './weather.ts';
 import { audit, everyAnswer, oneByOne, sideBySide } from './workloads.ts';
@@ -230,6 +231,7 @@ export const partC: readonly LabTest[] = [
       await overtakes(subject, SNAPSHOTS, 'append x', 'read x');
       await overtakes(subject, SNAPSHOTS, 'read x, read y', 'append x, append y');
       await overtakes(subject, SNAPSHOTS, 'read x, append y', 'append x');
+      await overtakenReads(subject);
     },
   }),
   labTest<Transactions>({

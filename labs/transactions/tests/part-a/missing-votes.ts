@@ -68,7 +68,7 @@ export const missingVotes: readonly LabTest[] = [
         asked.answered,
         `c1 has not answered ${asked.id} after three times PATIENCE_MS without a vote of p5. The other votes come ${BETWEEN_VOTES_MS} ms apart`,
         asked,
-        'Set the deadline once, when you first ask for the votes. The vote of another participant does not move it.',
+        'Set the deadline or its timer once, when you first ask for the votes. The vote of another participant does not move it.',
       );
       const many = subject.cluster({ ...spec, nodes: NINE });
       isolate(many, ...participantsOf(many.nodes));

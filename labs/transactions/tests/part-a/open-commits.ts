@@ -48,7 +48,7 @@ async function missesTwoVotes(cluster: Run): Promise<void> {
       asked.answered,
       `c1 has not answered ${asked.id} (commit ${transaction}) after three times PATIENCE_MS without a vote of p2. t1 and t2 were both open, and the request for t1 came again every 400 ms`,
       repeats.at(-1),
-      'Each transaction has its own deadline. Neither another transaction nor a repeated request moves it.',
+      'Each transaction has its own deadline. Neither another transaction nor a repeated request moves it, or sets its timer again.',
     );
 }
 
