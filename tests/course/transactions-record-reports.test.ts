@@ -102,6 +102,19 @@ const CASES: readonly Case[] = [
     /c1 repeated the compensation in #\d+\. In #\d+ it got a reply that s2 had sent before/,
     /^The journal kept the direction/,
   ],
+  [
+    'an older read that lowers the timestamp of a locked key',
+    'F20',
+    [
+      [
+        'spanner.ts',
+        'cell.latest = Math.max(cell.latest, timestamp);',
+        'cell.latest = cell.lock === null ? Math.max(cell.latest, timestamp) : timestamp;',
+      ],
+    ],
+    /r4 read it with a slower clock than r2/,
+    /Neither a read at a smaller timestamp nor an abort lowers it/,
+  ],
 ];
 
 test.each(CASES)(

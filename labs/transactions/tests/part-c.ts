@@ -12,6 +12,7 @@ import { transact } from '../scenarios/clusters.ts';
 import { anomalyUnder, everyRun } from './every-run.ts';
 import { ends } from './run.ts';
 import { idleHolder } from './part-c/idle-client.ts';
+import { locksAfterAWait } from './part-c/locks-after-a-wait.ts';
 import { overtakenReads } from './part-c/overtaken-reads.ts';
 import { statementsEnd } from './part-c/statement-rules.ts';
 import { aMessageWasCut, networkFaults, someEnded, transactions, unreliable } from './weather.ts';
@@ -51,6 +52,7 @@ function testsOf(design: Design, first: number): LabTest[] {
       guide,
       run: async (subject) => {
         for (const plan of Object.values(TEMPTATIONS)) await play(subject, design, ...plan);
+        if (design === LOCKS) await locksAfterAWait(subject);
       },
     }),
     clusterProperty<Transactions>({

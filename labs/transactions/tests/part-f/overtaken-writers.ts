@@ -45,6 +45,25 @@ const raisedTimestamp = labTest<Transactions>({
   },
 });
 
+/** The fast clock of r2 gives x a late timestamp. Then r4 reads x at an earlier one, while r3 holds the lock or after its abort. */
+async function olderReadComesLater(subject: Subject<Transactions>): Promise<void> {
+  for (const atMs of [303, 320]) {
+    const cluster = skewed(subject, ['c2']);
+    // r3 aborts before it has the proposal for x, so its abort cannot carry that timestamp back.
+    cluster.inject({ kind: 'link', atMs: 0, from: 's1', to: 'c3', delayMs: 20 });
+    for (const to of ['c3', 's1'])
+      cluster.inject({ kind: 'link', atMs: 0, from: 's2', to, delayMs: 10 });
+    await answered(
+      cluster,
+      ask(cluster, 'c1', 'append y', 290),
+      ask(cluster, 'c2', 'read x', 292),
+      ask(cluster, 'c3', 'append x, append y', 300),
+      ask(cluster, 'c1', 'read x', atMs),
+      ask(cluster, 'c1', 'append x', 330),
+    );
+  }
+}
+
 const readUnderALock = labTest<Transactions>({
   id: 'F20',
   title: 'a read that passed a lock still counts after the holder has aborted',
@@ -63,6 +82,7 @@ const readUnderALock = labTest<Transactions>({
       ask(cluster, 'c3', 'append x, append y', 300),
       ask(cluster, 'c1', 'append x', 330),
     );
+    await olderReadComesLater(subject);
   },
 });
 
@@ -98,6 +118,13 @@ export const overtakenWriters: readonly LabTest[] = [
     /^r2 .* read x without the append of r4/,
     'The writer r3 began just after r2, and may have held the lock on x during that read',
     'Every read raises the greatest timestamp that a key was used at, also while the key is locked. An abort does not lower it again. The next writer gets a proposal above it.',
+  ).flatMap((test) =>
+    withScene(
+      test,
+      /^r2 .* read x without the append of r5/,
+      'Between them, the writer r3 asked for x, and r4 read it with a slower clock than r2',
+      'Every read raises the greatest timestamp that a key was used at, and that timestamp never falls. Neither a read at a smaller timestamp nor an abort lowers it, whether the key is locked or not. The next writer gets a proposal above it.',
+    ),
   ),
   ...withScene(
     sharedKey,
