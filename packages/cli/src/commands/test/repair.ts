@@ -31,7 +31,8 @@ export async function sayRepair(
 function doubtOf({ change, stillFailing }: FoundRepair, advice = ''): string | undefined {
   if (stillFailing !== undefined) return unmended(stillFailing);
   // A timer that fires more often may get round a missing message, for example by a new election.
-  if (advice === '' || !change.includes(' timer ') || /time/i.test(advice)) return undefined;
+  if (advice === '' || !change.includes(' timer ') || /time|deadline|patience|again/i.test(advice))
+    return undefined;
   return 'But the advice of the report names no timer. Follow that first: this change may only hide the mistake.';
 }
 
