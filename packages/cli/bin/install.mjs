@@ -1,12 +1,13 @@
-import { rmSync } from 'node:fs';
+import { existsSync, readdirSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
 import { adviceFor } from './install-advice.mjs';
 import { takeInstallLock } from './install-lock.mjs';
 import {
+  distrustInstall,
   installedByHand,
   isFresh,
   missingPackages,
   readLock,
-  stampFile,
   writeStamp,
 } from './install-stamp.mjs';
 import { runNpmCi } from './npm-ci.mjs';
@@ -43,7 +44,8 @@ export async function ensureInstalled({ root, again, say = console.error, runNpm
       writeStamp(root, lock);
       return { ok: true, installed: false };
     }
-    rmSync(stampFile(root), { force: true });
+    distrustInstall(root);
+    removePackages(root, lock);
     const result = await runNpm(root, lock, say);
     if (result.signal) {
       const message = `Stopped while installing. Nothing is lost: run ${again} to go on.`;
@@ -65,5 +67,15 @@ export async function ensureInstalled({ root, again, say = console.error, runNpm
     };
   } finally {
     release();
+  }
+}
+
+/** `npm ci` may keep a package of a stopped install: it has its package.json, and lacks other files. */
+function removePackages(root, lock) {
+  const folders = lock.entries.map(([path]) => path.replace(/(?<=node_modules)\/.*/, ''));
+  for (const folder of new Set(folders.map((path) => join(root, path)))) {
+    // The folder itself may be a mount point.
+    for (const name of existsSync(folder) ? readdirSync(folder) : [])
+      rmSync(join(folder, name), { recursive: true, force: true });
   }
 }

@@ -48,9 +48,13 @@ export function runNpmCi(root, lock, say) {
       shell,
       stdio: ['ignore', 'pipe', 'pipe'],
     });
+    // After a milder signal npm goes on for seconds, and then deletes its files, also those of the next install.
     const stop = (signal) => {
-      child.kill(signal);
-      finish({ ok: false, output, signal, exitCode: 128 + constants.signals[signal] });
+      const exitCode = 128 + constants.signals[signal];
+      const stopped = () => finish({ ok: false, output, signal, exitCode });
+      child.removeAllListeners('close');
+      if (child.kill('SIGKILL')) child.once('exit', stopped);
+      else stopped();
     };
     const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'];
     const finish = (result) => {

@@ -38,6 +38,8 @@ export interface PretendedNpm {
   readonly pingFails?: string;
   /** Leaves this package out. */
   readonly omits?: string;
+  /** The user stops the script. As the real npm does, this one takes the signal and goes on working. */
+  readonly isStopped?: boolean;
 }
 
 const PACKAGES = ['tsx', 'zod', 'tsx/node_modules/esbuild'];
@@ -89,7 +91,8 @@ export function cloneWith(npm: PretendedNpm = {}): Clone {
   };
 }
 
-function pretendedNpm(dir: string, { fails, takesMs = 0, omits, pingFails }: PretendedNpm): string {
+function pretendedNpm(dir: string, npm: PretendedNpm): string {
+  const { fails, takesMs = 0, omits, pingFails, isStopped = false } = npm;
   return `
     import fs from 'node:fs';
     import path from 'node:path';
@@ -99,8 +102,12 @@ function pretendedNpm(dir: string, { fails, takesMs = 0, omits, pingFails }: Pre
       console.error(${JSON.stringify(pingFails ?? '')});
       process.exit(${pingFails === undefined ? 0 : 1});
     }
-    fs.rmSync(path.join(root, 'node_modules'), { recursive: true, force: true });
     const sleep = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
+    if (${isStopped}) {
+      fs.writeFileSync(path.join(root, 'npm/pid'), String(process.pid));
+      process.on('SIGTERM', () => {});
+      process.kill(process.ppid, 'SIGTERM');
+    }
     await sleep(${takesMs});
     const wasAsked = () => fs.readFileSync(path.join(root, 'npm/npm-calls'), 'utf8').includes('ping ');
     while (${pingFails !== undefined} && !wasAsked()) await sleep(50);

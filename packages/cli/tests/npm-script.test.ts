@@ -47,6 +47,16 @@ describe('npm start on a fresh clone', () => {
     expect(code).toBe(0);
   });
 
+  test.skipIf(process.platform === 'win32')(
+    'leaves no npm running when it is stopped: that would damage the next install',
+    async () => {
+      const clone = cloneWith({ isStopped: true, takesMs: 10_000 });
+      expect((await clone.run('start')).err).toContain('Stopped while installing');
+      const pid = Number(readFileSync(join(clone.dir, 'npm/pid'), 'utf8'));
+      expect(() => process.kill(pid, 0)).toThrow('ESRCH');
+    },
+  );
+
   test('two at once install once', async () => {
     const clone = cloneWith({ takesMs: 1000 });
     const runs = await Promise.all([clone.run('start'), clone.run('start')]);
@@ -106,8 +116,10 @@ describe('npm start installs again', () => {
   test('when an install was cut off, which leaves no stamp', async () => {
     const clone = cloneWith();
     clone.write('node_modules/tsx/package.json', '{"version":"1.0.0"}');
+    clone.write('node_modules/tsx/half.js', 'cut o');
     expect((await clone.run('start')).code).toBe(0);
     expect(clone.npmCalls()).toHaveLength(1);
+    expect(existsSync(join(clone.dir, 'node_modules/tsx/half.js'))).toBe(false);
   });
 
   test('when a lock of an install that died is left', async () => {
