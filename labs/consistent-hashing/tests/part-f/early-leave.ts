@@ -10,7 +10,7 @@ const ANSWER_LAST = 'Answer a leave only when you have no key left.';
 
 export interface OpenHandover {
   readonly key: string;
-  /** What the scene did. The failure adds the answer to it. */
+  /** The steps of the scene, in words. The failure adds the answer to it. */
   readonly story: string;
   /** For a node that said done and has deleted the key. */
   readonly ifDeleted?: () => string;

@@ -11,7 +11,7 @@ type Cause = StallCause<ConsistentHashing>;
 /** The only value that a node has to hand over. */
 export interface Handover extends Item {
   readonly keepers: readonly NodeId[];
-  /** What the scene did, as the first sentence of a failure. */
+  /** The steps of the scene, as the first sentence of a failure. */
   readonly story: string;
   /** For a node that still has the value, if the run shows no lost or missing message. */
   readonly advice: string;

@@ -14,7 +14,7 @@ function unjudgedPing(cluster: Group, sentence: string): SentAct<Swim> | undefin
   )[0];
 }
 
-/** What the sender of a message believed of its receiver when it sent the message. */
+/** The belief of a message’s sender about its receiver, at the time of sending. */
 function beliefAt(cluster: Group, { node, to, event }: SentAct<Swim>): Report | undefined {
   const started = cluster.acts.findLast(
     (act) => act.kind === 'started' && act.node === node && act.event <= event,

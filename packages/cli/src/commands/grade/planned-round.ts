@@ -38,7 +38,7 @@ interface PlannedRound {
   readonly refusal: Trouble | undefined;
 }
 
-/** What a round has before it reads a download. */
+/** The records that a round has before it reads a download. */
 interface KeptClass {
   readonly round: Round;
   readonly handIns: readonly HandIn[];
