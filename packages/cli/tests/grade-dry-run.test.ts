@@ -35,7 +35,8 @@ test('a dry run knows the hand-ins, answers, tests and options of a round that h
   expect(text).toContain('Round one has 2 hand-ins already.');
   expect(text).toContain('Cy: d2/final');
   expect(text).toContain('Nothing handed in by Di ');
-  expect(text).toContain('Tests: 1.');
+  // The file of final is there again, and counts once.
+  expect(text).toContain('Hand-ins: 3. Different solutions: 1. Tests: 1.');
   expect(text).not.toContain('would refuse');
 
   expect(await dryRun('d2', '--round', 'one', '--exam')).toContain(
@@ -86,6 +87,11 @@ test('a dry run names what a new roster or a mistyped round would cost', async (
   );
   expect(await dryRun('d2', '--round', 'won', '--resume')).toContain('There is no round won');
   expect(await grade('d2', '--round', 'won', '--resume')).toContain('There is no round won');
+
+  lab.write('other.csv', 'student,name\nada,Ada\nbob,Bob\ncy,Cy\ned,Ed\n');
+  await typed(lab, 'grade', 'report', '--out', 'out', '--roster', 'other.csv');
+  expect(await dryRun('--resume', '--round', 'one')).toContain('Nothing handed in by Bob; Ed ');
+  await typed(lab, 'grade', 'report', '--out', 'out');
 
   await typed(lab, 'grade', 'override', 'bob', '1', '--why', 'ill', '--out', 'out');
   lab.write('out/roster.csv', 'student,name\ncy,Cy\ndi,Di\n');

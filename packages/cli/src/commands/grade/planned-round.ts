@@ -19,6 +19,7 @@ import { placeOf } from './chosen-class.ts';
 import { carriedOptions } from './earlier-round.ts';
 import { readRules, type RulesOptions } from './gradebook.ts';
 import { expectFittingPlace, expectRoundToResume, type GradingOptions } from './grading-checks.ts';
+import { withLastFiles } from './last-report.ts';
 import { namedStudents, withNamedStudents } from './named-students.ts';
 import { withNotedRules, withRoundRules } from './round-rules.ts';
 
@@ -63,7 +64,7 @@ export async function plannedRound(
     const source = from ?? own;
     const rules =
       opened && source
-        ? await withRoundRules(options, opened, source, context)
+        ? await rulesOfRound(opened, source, options, context)
         : await withNotedRules(options, wanted.name, context);
     const { roster } = await readRules(rules, context);
     const answers = await namedStudents(opened, roster, options, context);
@@ -113,6 +114,18 @@ async function sourceRound(
   if (store === undefined) throw noClass(options);
   const out = resolve(desk.cwd, options.out ?? 'results');
   return (await carriedOptions(store, options.from, wanted, out)).from;
+}
+
+/** A grading that continues a round reads the files of its last reports. */
+async function rulesOfRound(
+  store: ClassStore,
+  source: KeptRound,
+  options: PlanOptions,
+  context: Context,
+): Promise<PlanOptions> {
+  const rules = await withRoundRules(options, store, source, context);
+  const isContinued = options.resume === true || options.from !== undefined;
+  return isContinued ? withLastFiles(rules, source.round.name, context) : rules;
 }
 
 function noClass({ out, database }: PlanOptions): InputError {
