@@ -25,10 +25,10 @@ export class NoClass extends Error {
 /** An earlier version wrote this class, and it has not been converted yet. */
 export class OlderClass extends Error {
   override readonly name = 'InputError';
-  readonly hint = 'Any other command converts it, such as: npx netsplit grade audit';
+  readonly hint = 'Any other command converts it, such as: npx netsplit grade audit --out <folder>';
 
   constructor() {
-    super('An earlier version of Netsplit wrote it, and a dry run converts nothing.');
+    super('An earlier version of Netsplit wrote the class, and a dry run converts nothing.');
   }
 }
 
@@ -49,15 +49,13 @@ export async function openClass(
   }: { readonly mustExist?: boolean; readonly onUpgrade?: () => void } = {},
 ): Promise<ClassStore> {
   if ('url' in place) return openOnServer(place.url, mustExist);
-  const folder = join(place.out, 'database');
-  if (mustExist && !hasEmbedded(folder)) throw new NoClass(`No class is kept in ${place.out}.`);
-  const unlock = await lockFolder(place.out);
+  if (mustExist && !hasEmbedded(databaseIn(place.out)))
+    throw new NoClass(`No class is kept in ${place.out}.`);
+  const database = await openLocked(place.out, onUpgrade);
   try {
-    return await ClassStore.open(
-      withUnlockOnClose(await openEmbedded(folder, { onUpgrade }), unlock),
-    );
+    return await ClassStore.open(database);
   } catch (error) {
-    await unlock();
+    await database.close();
     throw error;
   }
 }
@@ -83,13 +81,21 @@ export async function lookAtClass(place: ClassPlace): Promise<ClassStore | undef
 }
 
 async function existingIn(out: string): Promise<Database | undefined> {
-  const folder = join(out, 'database');
+  const folder = databaseIn(out);
   if (!hasEmbedded(folder)) return undefined;
   // A class without this folder is in the middle of its conversion.
   if (!existsSync(folder) || needsUpgrade(folder)) throw new OlderClass();
+  return openLocked(out);
+}
+
+function databaseIn(out: string): string {
+  return join(out, 'database');
+}
+
+async function openLocked(out: string, onUpgrade?: () => void): Promise<Database> {
   const unlock = await lockFolder(out);
   try {
-    return withUnlockOnClose(await openEmbedded(folder), unlock);
+    return withUnlockOnClose(await openEmbedded(databaseIn(out), { onUpgrade }), unlock);
   } catch (error) {
     await unlock();
     throw error;

@@ -80,3 +80,15 @@ test('a look at a class of the first release does not convert it', async () => {
   await expect(lookAtClass({ out })).rejects.toThrow(OlderClass);
   expect(readFileSync(join(out, 'database/PG_VERSION'), 'utf8').trim()).toBe('18');
 });
+
+test('a look at a class with an older schema runs no migration', async () => {
+  const out = join(root, 'older schema');
+  const store = await openClass({ out });
+  await store.database.query(
+    'delete from netsplit.migration where number = (select max(number) from netsplit.migration)',
+  );
+  await store.close();
+  await expect(lookAtClass({ out })).rejects.toThrow(OlderClass);
+  // The look has released the folder.
+  await (await openClass({ out })).close();
+});
