@@ -3,12 +3,22 @@ import { MOST_EVENTS_WITH_STATE } from '../recording/record.ts';
 
 /** Whether a handler ran to its end, changed no field and had no effect. False if the trace cannot show that. */
 export function didNothing(event: TraceEvent, trace: Trace): boolean {
-  // A long run that is recorded with states has keyframes.
-  const hasStates = trace.events.length <= MOST_EVENTS_WITH_STATE || trace.keyframes.length > 0;
+  return hasStates(event, trace) && (event.state ?? []).length === 0 && hadNoEffect(event);
+}
+
+/** Whether a handler ran to its end and had no effect. It may have changed fields. */
+export function hadNoEffect({ crashedAfter, stopped, effects }: TraceEvent): boolean {
   return (
-    hasStates &&
-    (event.crashedAfter ?? event.stopped) === undefined &&
-    (event.state ?? []).length === 0 &&
-    event.effects.every((effect) => effect.do === 'log' || effect.do === 'note')
+    (crashedAfter ?? stopped) === undefined &&
+    effects.every((effect) => effect.do === 'log' || effect.do === 'note')
   );
+}
+
+const lastChanges = new WeakMap<Trace, number>();
+
+/** Whether the changes of fields were recorded for an event. A long run has them for all events, for its early ones, or for none. */
+export function hasStates({ n }: TraceEvent, trace: Trace): boolean {
+  if (trace.events.length <= MOST_EVENTS_WITH_STATE || trace.keyframes.length > 0) return true;
+  const lastChange = (): number => trace.events.findLast(({ state }) => state)?.n ?? 0;
+  return n <= lastChanges.getOrInsertComputed(trace, lastChange);
 }

@@ -1,7 +1,7 @@
 // Stalls in which a node tries a request again and again, with another message each time.
 
 import { nameOf, type Trace, type TraceEvent } from '@netsplit/simulator';
-import { didNothing } from '../events/did-nothing.ts';
+import { didNothing, hadNoEffect, hasStates } from '../events/did-nothing.ts';
 import type { Asked } from '../events/heartbeats.ts';
 import { lossOf } from '../events/loss.ts';
 import type { Delivery } from '../events/sent.ts';
@@ -10,6 +10,8 @@ import { holds, isSame } from '../words/values.ts';
 
 /** This many attempts in a row that fail alike show a rule, not bad luck. */
 const OFTEN = 5;
+/** Each request takes a pass over a long run, so only the oldest ones are examined. */
+const MOST_REQUESTS = 10;
 
 /** Explains a stall by the way in which the asked node tries again. Undefined if its attempts are all the same. */
 export function changedAttempts(asked: Asked, trace: Trace): Stall | undefined {
@@ -18,7 +20,21 @@ export function changedAttempts(asked: Asked, trace: Trace): Stall | undefined {
   const messages = last.map(firstMessageOf);
   const areAllNew = messages.every((one, at) => at === 0 || !isSame(one, messages[at - 1]));
   if (last.length < OFTEN + 2 || !areAllNew) return undefined;
-  return impatient(asked, last, trace) ?? renumbered(asked, attempts, trace);
+  return impatient(asked, attempts, trace) ?? renumbered(asked, attempts, trace);
+}
+
+/** Explains a run that has reached its limit of events by the attempts at a request that is still open. */
+export function endlessAttempts(trace: Trace): Stall | undefined {
+  const open = new Map<string, Asked>();
+  for (const event of trace.events) {
+    if (event.kind === 'request') open.set(event.id, event);
+    for (const effect of event.effects) if (effect.do === 'respond') open.delete(effect.id);
+  }
+  for (const asked of open.values().take(MOST_REQUESTS)) {
+    const stall = changedAttempts(asked, trace);
+    if (stall !== undefined) return stall;
+  }
+  return undefined;
 }
 
 /** The request's own event, and each timer that an earlier attempt set and that sent a message of the same kind. */
@@ -37,8 +53,8 @@ function firstMessageOf({ effects }: TraceEvent): unknown {
   return effects.find((effect) => effect.do === 'send')?.message;
 }
 
-/** The node begins anew before the last replies to each attempt have come, and then ignores them. */
-function impatient(asked: Asked, attempts: readonly TraceEvent[], trace: Trace): Stall | undefined {
+/** The attempts whose last reply came after the next attempt, and had no effect. */
+function overtaken(asked: Asked, attempts: readonly TraceEvent[], trace: Trace) {
   const lastReplies = new Map<number, Delivery>();
   /** Event → the attempt that it follows from, by messages alone. */
   const origins = new Map(attempts.map(({ n }) => [n, n]));
@@ -48,12 +64,21 @@ function impatient(asked: Asked, attempts: readonly TraceEvent[], trace: Trace):
     origins.set(event.n, origin);
     if (event.node === asked.node) lastReplies.set(origin, event);
   }
-  const late = attempts.slice(0, OFTEN).flatMap((attempt, at) => {
+  return attempts.slice(0, OFTEN).flatMap((attempt, at) => {
     const [next, reply] = [attempts[at + 1], lastReplies.get(attempt.n)];
     if (next?.kind !== 'timer' || reply === undefined || reply.n < next.n) return [];
-    return didNothing(reply, trace) ? [{ attempt, next, reply }] : [];
+    return hadNoEffect(reply) ? [{ attempt, next, reply }] : [];
   });
-  const shown = late[OFTEN - 1];
+}
+
+/** The node begins anew before the last replies to each attempt have come, and then ignores them. */
+function impatient(asked: Asked, attempts: readonly TraceEvent[], trace: Trace): Stall | undefined {
+  const lateAmong = (some: readonly TraceEvent[]) =>
+    overtaken(asked, some.slice(-OFTEN - 2), trace);
+  if (lateAmong(attempts).length < OFTEN) return undefined;
+  // In a long run, only the early attempts can show that the replies change no field.
+  const late = lateAmong(attempts.filter((attempt) => hasStates(attempt, trace)));
+  const shown = late.filter(({ reply }) => didNothing(reply, trace))[OFTEN - 1];
   if (shown === undefined) return undefined;
   const { attempt, next, reply } = shown;
   const msTo = ({ t }: TraceEvent): number => Math.round((t - attempt.t) / 100) / 10;

@@ -3,7 +3,7 @@ import type { Asked } from '../events/heartbeats.ts';
 import type { Stall } from './stall-explanation.ts';
 
 /** Fewer requests delay a timer only for a moment. */
-const MANY_REQUESTS = 10;
+export const MANY_REQUESTS = 10;
 
 /**
  * Explains a stall in which a timer never fires, because each further request sets it anew.

@@ -5,6 +5,7 @@ import { leftOver } from './left-over.ts';
 import { listed } from '../words/listed.ts';
 import { listedNodes } from '../words/node-names.ts';
 import { openTimers, runningNodes } from '../events/open-timers.ts';
+import { overdueTimer } from './overdue-timer.ts';
 import { isQuestion } from '../events/question.ts';
 import { roleIn } from './role.ts';
 import { sameReplies } from './same-replies.ts';
@@ -39,7 +40,8 @@ export function stallOf(
     (unanswered.length > 0 ? undefined : withoutTimer(timers, trace)) ??
     standstillOf(goal, trace, { asked }) ??
     silentSince(trace, { timers, withinMs }) ??
-    (stuck ? leftOver(trace) : asked[0] && sameReplies(asked[0], trace))
+    (stuck ? leftOver(trace) : asked[0] && sameReplies(asked[0], trace)) ??
+    overdueTimer(trace, { timers, withinMs })
   );
 }
 

@@ -47,9 +47,9 @@ export function unexplainedStall(
   if (asleep !== undefined) return asleep;
   const at = own.findLast(isNews) ?? own[0];
   if (at === undefined) return undefined;
-  const isLively = isShown(at) && at.t > ALMOST_ALL * (trace.end?.t ?? Infinity);
-  const conclusion = isLively
-    ? `${NO_CAUSE}. Near the end of the run, the nodes still make outputs or answer requests (#${at.n})`
+  const lively = progress.find(({ t }) => t > ALMOST_ALL * (trace.end?.t ?? Infinity));
+  const conclusion = lively
+    ? `${NO_CAUSE}. Near the end of the run, the nodes still make outputs or answer requests (#${lively.n})`
     : `${NO_CAUSE}. No node has made an output or answered a request since #${at.n}`;
   const running = runningNodes(trace);
   const named = nodesIn(goal, trace).filter((node) => running.has(node));

@@ -10,6 +10,7 @@ import type { Contract } from '../../contract/contract.ts';
 import type { Violation } from '../../contract/violation.ts';
 import type { TestKind } from '../../testing/test-description.ts';
 import { changesOfAsked } from './asked-entry.ts';
+import { endlessAttempts } from '../stall/changed-attempts.ts';
 import { conclusionOf } from './conclusion.ts';
 import { doubledWords } from '../events/doubled-message.ts';
 import { endlessLoopIn } from './endless-loop.ts';
@@ -28,6 +29,7 @@ import { networkOf, scriptBeyond, scriptOf } from '../script/script.ts';
 import { sideStepsOf } from './side-steps.ts';
 import { lastChangesOf, lossesOf } from './spoken.ts';
 import { awaitedIn, idleSince, stallOf } from '../stall/stall.ts';
+import type { Stall } from '../stall/stall-explanation.ts';
 import { type Story, told, toldEvent, type ToldEvent, withTimers } from './story.ts';
 import { withSurroundings } from './surroundings.ts';
 import { suspectsOf } from './suspects.ts';
@@ -177,7 +179,10 @@ function storyOfRunaway(trace: Trace, violation: Violation): Story {
   // The test has found a wrong step before the loop.
   if (violation.noticedAt !== undefined) return story;
   const loop = endlessLoopIn(trace);
-  if (loop === undefined) return story;
+  if (loop === undefined) {
+    const stall = endlessAttempts(trace);
+    return stall === undefined ? story : toldStall(stall, trace);
+  }
   const { events, conclusion, advice } = loop;
   return { ...story, events: told(events, trace).events, conclusion, advice, at: events.at(-1)?.n };
 }
@@ -324,13 +329,19 @@ function storyOfStall(
     (asked && untouched(asked, trace)) ??
     unexplainedStall(asked, violation.goal, trace);
   if (stall === undefined) return told(trace.events.slice(-CHAIN), trace);
-  const { at, events, conclusion, advice, needsGuide } = stall;
-  const cause = trace.eventAt(at.cause[0]);
-  const shown = withSurroundings([at, ...events, cause], trace);
-  const story = { ...told(shown, trace, conclusion), at: at.n };
   // The test's own sentence may name a cause that no event shows.
   const isNamed = explained === undefined && findingOf(violation) !== violation.sentence;
-  return isNamed ? story : { ...story, conclusion, advice, needsGuide };
+  return isNamed ? stallEvents(stall, trace) : toldStall(stall, trace);
+}
+
+function toldStall(stall: Stall, trace: Trace): Story {
+  const { conclusion, advice, needsGuide } = stall;
+  return { ...stallEvents(stall, trace), conclusion, advice, needsGuide };
+}
+
+function stallEvents({ at, events, conclusion }: Stall, trace: Trace): Story {
+  const shown = withSurroundings([at, ...events, trace.eventAt(at.cause[0])], trace);
+  return { ...told(shown, trace, conclusion), at: at.n };
 }
 
 /** Other events that the violation's sentence names: `#16`, the answer to `r1`, or the latest output or answer of another node. */
