@@ -19,6 +19,7 @@ import { ackDuring, indirectProbe } from './causes/evidence.ts';
 import { expectWholeRounds } from './rounds.ts';
 import { extraPings } from './causes/extra-pings.ts';
 import { misnamedOutput, unreportedCrash } from './causes/unreported-crash.ts';
+import { expectAProbeInEachPeriod } from './part-a/every-period.ts';
 import { expectOneTarget } from './part-a/one-target.ts';
 import { amongSimilarNames, PUPPETS, WHOLE_NAMES } from './similar-names.ts';
 import { howOften } from './how-often.ts';
@@ -127,6 +128,7 @@ const aCrashIsReported = labTest<Swim>({
         `${node} took m4 for failed long ago, and still pings it at least once in ${MOST_BETWEEN_PROBES} periods: a member that failed has no place in the round any more`,
         pings.at(-1),
       );
+      expectAProbeInEachPeriod(cluster, node, 'm4');
     }
   },
 });
@@ -394,7 +396,7 @@ async function expectTurnsAfterCrashes(subject: Subject<Swim>): Promise<void> {
       staying: there.filter((other) => other !== node),
       story: 'm7, m8 and m9 failed',
       advice:
-        'Two mistakes do this. Removing a member from the list shifts the later ones, so your index skips one. Or you shuffle anew when a member fails, before the round is over. Leave the list as it is until the round ends, and skip failed members when their turn comes.',
+        'Three mistakes do this. Removing a member from the list shifts the later ones, so your index skips one. Or the failed member is not in your list any more, and you remove the one at index -1. Or you shuffle anew when a member fails, before the round is over. Leave the list as it is until the round ends, and skip failed members when their turn comes.',
     });
   }
 }

@@ -3,6 +3,7 @@ import type { Swim } from '../../contract.ts';
 import { PROXIES, type PingReq } from '../../given.ts';
 import { periods, type Group, type GroupAct } from '../group.ts';
 import { amongPuppets, deliver, losePings, nextSent, numberOf, sentSince } from '../puppets.ts';
+import { endAnErrandDuringAProbe } from './other-timers.ts';
 
 const SIZE = 6;
 
@@ -16,6 +17,7 @@ export const everyErrand = labTest<Swim>({
     await pingTheOwnTarget(subject);
     await pingTwoAtOnce(subject);
     await askOnce(subject);
+    await endAnErrandDuringAProbe(subject);
   },
 });
 

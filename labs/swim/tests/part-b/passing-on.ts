@@ -15,6 +15,7 @@ import {
   tell,
 } from '../puppets.ts';
 import { howOften } from '../how-often.ts';
+import { countEachRequest } from './several-requests.ts';
 
 const FAILURE = news('m6', 'confirmed');
 
@@ -40,9 +41,10 @@ export const passingOn = labTest<Swim>({
         carriers.length >= times && toOthers.length <= times,
         `m1 heard that m6 failed, and passed that on ${howOften(toOthers.length)}: with ${size - 1} members left it should be ${times} times`,
         toOthers.at(-1) ?? heard,
-        'The count of an update begins at 0 and grows by 1 with each message that carries it. Forget the update when the count reaches spreadRounds(n). You are one of the n.',
+        'The count of an update begins at 0 and grows by 1 with each message that carries it. Forget the update when the count reaches spreadRounds(n). You are one of the n. It counts the whole group, not only the members that still have a turn in this round.',
       );
     }
+    await countEachRequest(subject);
     await tellMoreThanFits(subject, 24, 8);
     await tellMoreThanFits(subject, 104, 40);
   },

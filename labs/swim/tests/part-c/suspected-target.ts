@@ -1,6 +1,7 @@
 import { labTest, type Subject } from '@netsplit/harness';
 import type { Swim } from '../../contract.ts';
 import { isReport, periods } from '../group.ts';
+import { endASuspicionDuringAProbe } from '../part-a/other-timers.ts';
 import {
   amongPuppets,
   deliver,
@@ -32,6 +33,7 @@ export const suspectedTarget = labTest<Swim>({
     );
     await forwardTheSuspect(subject);
     await hearARefutation(subject);
+    await endASuspicionDuringAProbe(subject);
   },
 });
 
