@@ -80,6 +80,7 @@ import {
   waitOfASmallerGroup,
 } from './witness-waits.ts';
 import { unheardWitnesses } from './witnesses.ts';
+import { malformedUpdate, seventhUpdate, unchangedAck, wrongAck } from './wrong-fields.ts';
 import { pauseBetweenRounds, probeOfItself, shortRounds } from './wrong-rounds.ts';
 import {
   confirmedByAProbe,
@@ -101,10 +102,11 @@ export function withCauses(test: LabTest): readonly LabTest[] {
         pauseBetweenRounds,
       );
     case 'A2':
-      return explained([test], reportOfItself, reportOfTheLiving);
+      return explained([test], reportOfItself, reportOfTheLiving, misdirectedErrand);
     case 'A3':
       return explained(
         [test],
+        wrongAck,
         misdirectedErrand,
         earlyVerdict,
         missingAckTimer,
@@ -116,17 +118,35 @@ export function withCauses(test: LabTest): readonly LabTest[] {
       // With part D built, the members of this test take new names.
       return explained(explainedStops([test], sentToAMember), forgivenSilence);
     case 'A5':
-      return explained([test], probeOfItself, shortRounds);
+      return explained([test], wrongAck, probeOfItself, shortRounds);
     case 'A7':
       return [
-        explainedTest(test, severalProbes, noAckAtAll, reportBeforeItsTime, laterLifeAsProxy),
+        explainedTest(
+          test,
+          wrongAck,
+          severalProbes,
+          noAckAtAll,
+          reportBeforeItsTime,
+          laterLifeAsProxy,
+        ),
       ];
+    case 'A8':
+    case 'A9':
+    case 'A13':
+      return explained([test], unchangedAck);
     case 'A14':
       return explained([test], irregularPings, turnsByPrefix, secondTurn, oneOrder);
     case 'B1':
-      return explained([test], mishandledNews, keptNews, earlyRetirement);
+      return explained([test], malformedUpdate, mishandledNews, keptNews, earlyRetirement);
     case 'B2':
-      return explained([test], repeatedBelief, echoedUpdates, replacedNews, fewPlaces);
+      return explained(
+        [test],
+        repeatedBelief,
+        echoedUpdates,
+        replacedNews,
+        fewPlaces,
+        seventhUpdate,
+      );
     case 'B3':
       return explained([test], repeatedBelief);
     case 'B4':

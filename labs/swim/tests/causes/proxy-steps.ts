@@ -1,4 +1,4 @@
-// Finds a message of an indirect probe that has the wrong kind, receiver or target. For runs in which every member is up.
+// Finds a message of an indirect probe that has the wrong kind, receiver or target. For runs in which every member has its first name.
 
 import type { DeliveredAct, Explainer, Finding } from '@netsplit/harness';
 import type { Swim } from '../../contract.ts';
@@ -57,12 +57,22 @@ function wrongStep(
   const acks = cluster.sent((act) => act.event === answer?.event && act.message.kind === 'ack');
   const [at] = acks;
   if (at === undefined || acks.some(({ to }) => to === from)) return undefined;
+  const [other] = cluster.delivered(
+    (act) =>
+      act.node === node &&
+      act.from === at.to &&
+      act.event < at.event &&
+      act.message.kind === 'ping-req',
+  );
+  const mixedUp =
+    other === undefined
+      ? ''
+      : ` ${at.to} had asked ${node}, too (#${other.event}), so the two errands may be mixed up. Keep each under the very number that you put into its ping.`;
   return {
     sentence: `${story}. ${node} got the ack, and forwarded it to ${at.to}`,
     isWhole: true,
     at,
-    advice:
-      'Forward the ack to the member that asked. Remember it when the ping-req comes: the sender of the ack is the target.',
+    advice: `Forward the ack to the member that asked. Remember it when the ping-req comes: the sender of the ack is the target.${mixedUp}`,
   };
 }
 
