@@ -116,6 +116,46 @@ test.each<[mistake: string, id: string, edit: Edit, cause: RegExp, advice: RegEx
     /No order of the commands/,
     /latest round that a majority has answered/,
   ],
+  [
+    'a record that counts its index from the end of the snapshot',
+    'D7',
+    [
+      'records.ts',
+      'of records) applyRecord(state, record)',
+      'of records) applyRecord(state, { ...record, after: record.after - state.log.snapshotIndex })',
+    ],
+    /the entries after that snapshot have not come back at their indices/,
+    /not log\.entries\.length/,
+  ],
+  [
+    'a leader that answers refusals with no snapshot',
+    'D32',
+    [
+      'replication.ts',
+      'return sendSnapshot(step, follower, progress);',
+      'return void sendSnapshot;',
+    ],
+    /lacks index \d+, and has said so in \d+ refusals.* It has sent no snapshot/,
+    /paused for ever/,
+  ],
+  [
+    'a follower that gets no heartbeat while its next entry is discarded',
+    'D32',
+    [
+      'replication.ts',
+      '// A heartbeat asks',
+      'if (progress.matchIndex < step.state.log.snapshotIndex) continue;\n$&',
+    ],
+    /heartbeats only to the others/,
+    /that reply may never come/,
+  ],
+  [
+    'a late copy that is not the last command of its client',
+    'F.4',
+    ['machine.ts', 'served.sequence >= sequence', 'served.sequence === sequence'],
+    /applied index \d+, a copy of index \d+: both entries are of client/,
+    /not above the last one/,
+  ],
 ])('the report on %s names the cause', async (_mistake, id, edit, cause, advice) => {
   const found = await findingWith('raft', [edit], id);
   expect(found.sentence).toMatch(cause);
