@@ -42,7 +42,7 @@ const theLogStaysSmall = labTest<Raft>({
   reading: { work: 'ongaro-ousterhout-2014', section: '§7' },
   guide:
     'When SNAPSHOT_AFTER_ENTRIES applied entries are in the log, write the state of the store, with the index and the term ' +
-    "that it goes up to, and discard the log up to there: discardUpTo(…). Say so with output('snapshot-taken', { index }).",
+    "that it goes up to, and discard the log up to there: discardUpTo(…). Say so with output('snapshot-taken', { index }). If you do, check that the old records leave the disk, too, in every role: restartJournal(…) deletes them.",
   run: async (subject) => {
     const cluster = raftCluster(subject, { invariants: safetyInvariants });
     const leader = await leaderOf(cluster);

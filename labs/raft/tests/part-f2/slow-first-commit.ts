@@ -1,6 +1,7 @@
 // A scene of part F2: a new leader's first messages are lost, so a regular heartbeat confirms a read before anything is committed.
 
 import { labTest } from '@netsplit/harness';
+import type { NodeId } from '@netsplit/simulator';
 import type { Raft } from '../../contract.ts';
 import { ELECTION_TIMEOUT_MAX_MS, HEARTBEAT_MS } from '../../given.ts';
 import { contractInvariants as invariants } from '../append-rules.ts';
@@ -28,7 +29,7 @@ export const aSlowFirstCommit = labTest<Raft>({
       withinMs: LEADER_WITHIN_MS,
       what: `${next} is elected`,
     });
-    const links = [[next, behind]] as const;
+    const links: [NodeId, NodeId][] = [[next, behind]];
     cluster.inject({ kind: 'cut', atMs: cluster.nowMs, forMs: HEARTBEAT_MS / 2, links });
     const read = cluster.request(next, { kind: 'read', key: 'x', by: 'index' });
     await cluster.runFor(ELECTION_TIMEOUT_MAX_MS);
