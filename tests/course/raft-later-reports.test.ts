@@ -128,6 +128,13 @@ test.each<[mistake: string, id: string, edit: Edit, cause: RegExp, advice: RegEx
     /not log\.entries\.length/,
   ],
   [
+    'entries that only the next snapshot syncs',
+    'D7',
+    ['server.ts', 'step.records.length > 0', "step.records.some(({ kind }) => kind === 'term')"],
+    /had not synced its write of #\d+ when it began the snapshot/,
+    /^Sync an entry before you count/,
+  ],
+  [
     'a leader that answers refusals with no snapshot',
     'D32',
     [

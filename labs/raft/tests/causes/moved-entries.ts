@@ -20,8 +20,19 @@ export function movedEntries(cluster: RaftCluster): Finding<Raft> | undefined {
     if (index <= taken.data.index || !result.startsWith(covered.data.result)) return undefined;
     const first = before.find(({ data }) => data.index === index);
     if (first === undefined || told(first.data.command) === told(command)) continue;
+    const change = `${at.node} applied ${told(first.data.command)} at index ${index} (#${first.event}), and after its restart ${told(command)}`;
+    const unsynced = unsyncedWrite(cluster, crash);
+    if (unsynced !== undefined) {
+      return {
+        sentence: `${change}. It had not synced its write of #${unsynced.event} when it began the snapshot`,
+        isWhole: true,
+        at,
+        advice:
+          'Sync an entry before you count your own copy of it. In a cluster of one server, that copy alone commits the entry.',
+      };
+    }
     return {
-      sentence: `${at.node} applied ${told(first.data.command)} at index ${index} (#${first.event}), and after its restart ${told(command)}. It has the store of its snapshot up to index ${taken.data.index} (#${taken.event}), and the crash has damaged no earlier write. So the entries after that snapshot have not come back at their indices`,
+      sentence: `${change}. It has the store of its snapshot up to index ${taken.data.index} (#${taken.event}), and the crash has damaged no earlier write. So the entries after that snapshot have not come back at their indices`,
       isWhole: true,
       at,
       advice:
@@ -29,6 +40,14 @@ export function movedEntries(cluster: RaftCluster): Finding<Raft> | undefined {
     };
   }
   return undefined;
+}
+
+/** The first write before the handler that crashed which no sync had followed by then. */
+function unsyncedWrite(cluster: RaftCluster, crash: RaftAct): RaftAct | undefined {
+  const before = cluster.acts.filter(({ event }) => event < crash.event);
+  return before
+    .slice(before.findLastIndex(({ kind }) => kind === 'synced') + 1)
+    .find((act) => act.kind === 'wrote' && act.value !== undefined);
 }
 
 /** Whether the handler that crashed has deleted or overwritten a key. */
