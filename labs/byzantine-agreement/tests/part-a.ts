@@ -76,6 +76,16 @@ const defaultOrder = battleTest('general-oral', {
       traitors: ['g1'],
       moves: ['g2', 'g3', 'g4', 'g5'].map((to, at) => says(['g1'], to, at < 2 ? first : last)),
     })),
+    // The vote for the silent g7 makes the tie. Any other stand-in than retreat lets attack win.
+    {
+      generals: 7,
+      traitors: ['g1', 'g7'],
+      moves: ['g2', 'g3', 'g4', 'g5', 'g6'].map((to, at) =>
+        says(['g1'], to, at < 3 ? 'attack' : 'retreat'),
+      ),
+      advice:
+        'g7 sends nothing, and still has a vote: DEFAULT_ORDER, on every level. Neither leave that vote out, nor put another order in its place. A tie gives DEFAULT_ORDER, too.',
+    },
     // It takes eight generals for a tie on a longer path.
     {
       generals: 8,
