@@ -678,6 +678,64 @@ const MISTAKES: readonly [name: string, id: string, Edit, sentence: string, advi
     'is 0; the exact chance',
     'Do not round',
   ],
+  [
+    'the timer of a request does not grow',
+    'D11',
+    [
+      'replica.ts',
+      "else this.setTimer('view', this.timeoutMs)",
+      "else this.setTimer('view', VIEW_TIMEOUT_MS)",
+    ],
+    'has given up nine views',
+    'use it for both timers',
+  ],
+  [
+    'a client responds with the first result that it got',
+    'C6',
+    ['client.ts', 'result: reply.result }', 'result: [...this.replies.values()][0].result }'],
+    'does have f + 1 replies with the result "aa"',
+    'the result on which f + 1 replicas agree',
+  ],
+  [
+    'a certificate must be of the last view',
+    'D5',
+    [
+      'proofs.ts',
+      'isValidCertificate(one, group),',
+      'isValidCertificate(one, group) && one.prePrepare.view === viewChange.view - 1,',
+    ],
+    'a valid certificate of view 0',
+    'any earlier view',
+  ],
+  [
+    'a backup looks for its own view-change in the new-view',
+    'D6',
+    [
+      'replica.ts',
+      '!isValidNewView(',
+      '!newView.viewChanges.some(({ signer }) => signer === this.id) || !isValidNewView(',
+    ],
+    'if the new-view has its own view-change',
+    'Yours need not be among them',
+  ],
+  [
+    'a backup enters only a view that it has asked for',
+    'D6',
+    ['replica.ts', 'newView.view < this.view', 'newView.view !== this.view'],
+    'if the view-changes of s1 and s2 come first',
+    'also if you have not asked for it',
+  ],
+  [
+    'a view-change has the first certificate of a number',
+    'D7',
+    [
+      NORMAL,
+      'this.prepared.set(sequence, { prePrepare, prepares });',
+      'if (!this.prepared.has(sequence)) this.prepared.set(sequence, { prePrepare, prepares });',
+    ],
+    'still has the certificate of view 0',
+    'also if the request is the same',
+  ],
 ];
 
 describe('the reports of lab byzantine-agreement', () => {

@@ -8,6 +8,7 @@ import {
 import type { Pbft } from '../contract.ts';
 import type { PbftMessage, Reply } from '../given.ts';
 import { falseVote } from './causes/false-vote.ts';
+import { outvotedAnswer } from './causes/outvoted-answer.ts';
 import { rescuedRequest } from './causes/rescued-request.ts';
 import { wrongCount } from './causes/wrong-count.ts';
 import { CLIENT, NORMAL_CASE } from './readings.ts';
@@ -338,6 +339,6 @@ export const partC: readonly LabTest[] = [
   explainedTest(prepareQuorum, falseVote),
   explainedTest(commitQuorum, falseVote),
   inOrderOnce,
-  carefulClient,
+  explainedTest(carefulClient, outvotedAnswer),
   retries,
 ];

@@ -182,7 +182,7 @@ const slowNetwork = labTest<Pbft>({
   title: 'the timeout grows until a view lasts long enough for a slow network',
   reading: LIVENESS,
   guide:
-    'Double the timeout with each view change. Set it back only when a request is executed, not when a view begins.',
+    'Double the timeout with each view change, and use it for both timers: that of the new-view, and that of a waiting request. Set it back only when a request is executed, not when a view begins.',
   run: async (subject) => {
     const cluster = replicas(subject, { network: { delayMs: 700 } });
     const asked = cluster.request('c1', { kind: 'append', text: 'a' });

@@ -149,7 +149,7 @@ async function expectTimeoutToOutlastReplies(subject: Subject<Pbft>): Promise<vo
     hasty === undefined,
     `s3 gave up view 4 long before its timeout of ${8 * VIEW_TIMEOUT_MS} ms. Since its last execution, it has joined three view changes, repeated a reply to c1 and entered view 4`,
     hasty,
-    'Set the timeout back only when you execute a request, not when you repeat a reply or enter a view. A traitor can send an old request at any time.',
+    'Set the timeout back only when you execute a request, not when you repeat a reply or enter a view. A traitor can send an old request at any time. The timer of a waiting request takes the doubled timeout, too.',
   );
 }
 
@@ -183,7 +183,8 @@ export const fullTime = labTest<Pbft>({
     // Of ten replicas, s10 is the primary of none of these views.
     const backup = new Solo(subject, 's10', 10);
     const { cluster } = backup;
-    const advice = 'Double the timeout once for each view change, without a limit.';
+    const advice =
+      'Double the timeout once for each view change, without a limit. Set the timer for the new-view with that timeout, not with a constant.';
     // View 7 has 64 s, so a limit of 30 s on the timeout fails too.
     for (const view of [1, 2, 3, 4, 5, 6, 7]) {
       const fromMs = cluster.nowMs;

@@ -1,8 +1,9 @@
 // The contents of view-changes and new-views. s3 is the replica under test: a backup in views 0 and 1, and the primary of view 2.
 
-import { type LabTest, labTest } from '@netsplit/harness';
+import { explainedTest, type LabTest, labTest } from '@netsplit/harness';
 import type { Pbft } from '../../contract.ts';
 import { emptyService, VIEW_TIMEOUT_MS, type ViewChange } from '../../given.ts';
+import { olderCertificate } from '../causes/older-certificate.ts';
 import { VIEW_CHANGES } from '../readings.ts';
 import { Solo } from '../replicas.ts';
 import {
@@ -20,6 +21,7 @@ import {
   proposal,
   viewChange,
 } from '../script.ts';
+import { findRefusedNewView, findRefusedViewChange } from './plainer-scenes.ts';
 
 const FIRST = proposal(1, A);
 const STABLE = checkpoints(4, 's1', 's2', 's4');
@@ -141,6 +143,7 @@ const newPrimary = labTest<Pbft>({
       [newer, older],
     ]) {
       const primary = await new Solo(subject, 's3').gets(...messages);
+      if (primary.sent({ kind: 'new-view' }) === undefined) await findRefusedViewChange(subject);
       primary.expectSent(
         { kind: 'new-view', view: 2 },
         'it is the primary of that view, and two others ask for it',
@@ -198,6 +201,7 @@ const distrustfulBackup = labTest<Pbft>({
     'A backup that gets a valid new-view for a later view enters it, and multicasts a prepare for each of its pre-prepares.',
   run: async (subject) => {
     const backup = await new Solo(subject, 's3').gets(VALID);
+    if (backup.sent({ kind: 'prepare', view: 1 }) === undefined) await findRefusedNewView(subject);
     backup.expectSent({ kind: 'prepare', view: 1 }, 'it has a valid new-view with a pre-prepare');
     for (const invalid of [
       newView(1, TWO.slice(1)),
@@ -314,5 +318,5 @@ export const partDViews: readonly LabTest[] = [
   leavingAView,
   newPrimary,
   distrustfulBackup,
-  acrossViews,
+  explainedTest(acrossViews, olderCertificate),
 ];
