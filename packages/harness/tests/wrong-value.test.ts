@@ -80,7 +80,9 @@ describe('the report of an effect that came twice', () => {
       },
     });
     const [result] = await runTests({ tests: [scene], subject: subjectOf({ site: Site }) });
-    expect(result?.failure?.conclusion).toMatch(/done at #\d+: s1 sent its rumour again$/);
+    expect(result?.failure?.conclusion).toMatch(
+      /done at #\d+\. s1 sends its rumour periodically, and this one changed no field of s2$/,
+    );
   });
 
   test('does not take the same news about another node for a repetition', async () => {

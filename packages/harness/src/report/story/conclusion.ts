@@ -1,4 +1,5 @@
 import { brief, nameOf, type NodeId, type Trace, type TraceEvent } from '@netsplit/simulator';
+import { hasStates } from '../events/did-nothing.ts';
 import { earlierDeliveryOf } from '../events/doubled-message.ts';
 import { isLostSend } from '../events/loss.ts';
 import { isSame } from '../words/values.ts';
@@ -52,7 +53,11 @@ function doneAgain(first: TraceEvent, end: TraceEvent, trace: Trace): string {
   // A timer that has run since the start of its node sends whether a reply comes or not.
   if (trace.eventAt(firstAttemptOf(end, trace) ?? 0)?.kind === 'start') {
     const isOther = 'message' in first && 'message' in end && !isSame(first.message, end.message);
-    return `${again}: ${isOther ? `${retry.node} sent another ${name}` : resent}`;
+    if (isOther) return `${again}: ${retry.node} sent another ${name}`;
+    // The sender is right to repeat its message, so the words lead to the receiver.
+    const isIdle = hasStates(end, trace) && (end.state ?? []).length === 0;
+    const effect = isIdle ? `, and this one changed no field of ${end.node}` : '';
+    return `${again}. ${retry.node} sends its ${name} periodically${effect}`;
   }
   const lost = trace.events.find(
     ({ n, kind, cause, node }) =>
