@@ -39,6 +39,12 @@ test.each<[string, string, Edit[], RegExp]>([
     /has not replied since.*also if it keeps its own value/,
   ],
   [
+    'D33',
+    'a client that does nothing with a request',
+    [['register-client.ts', 'this.waiting.push({ id, command });', '']],
+    /First make D1 pass: c1 has asked no server/,
+  ],
+  [
     'D17',
     'a writer that stops when it hears its own value',
     [

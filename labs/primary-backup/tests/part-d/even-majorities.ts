@@ -1,8 +1,9 @@
 // Part D: half of the servers are too few for each of the two questions. D8 cuts a client off before both.
 
-import { labTest, type LabTest, type Subject } from '@netsplit/harness';
+import { explainedTest, labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { PrimaryBackup } from '../../contract.ts';
+import { neverAsked } from '../causes/idle-register-client.ts';
 import { answerTo, done, get, put } from '../clients.ts';
 import { registers } from '../part-d.ts';
 import type { Service } from '../service.ts';
@@ -70,7 +71,7 @@ async function askHalf(subject: Subject<PrimaryBackup>): Promise<void> {
   await answerTo(cluster, write, ' once the network has healed');
 }
 
-export const evenMajorities: LabTest = labTest<PrimaryBackup>({
+const threeOfFour = labTest<PrimaryBackup>({
   id: 'D33',
   title: 'each of the two questions needs three of four servers',
   reading: { work: 'attiya-1995', section: 'the unbounded emulator' },
@@ -81,3 +82,5 @@ export const evenMajorities: LabTest = labTest<PrimaryBackup>({
     await askHalf(subject);
   },
 });
+
+export const evenMajorities: LabTest = explainedTest(threeOfFour, neverAsked);
