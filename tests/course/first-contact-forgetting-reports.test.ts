@@ -134,6 +134,12 @@ test.each<[string, string, RegExp, ...Change[]]>([
   ],
   [
     'B5',
+    'the age at which an answer expires',
+    /had recognized \d+ copies.*no longer knew the request \d+ ms after/,
+    [DROP, '$& if (this.now() > 5000) answers.delete(number);'],
+  ],
+  [
+    'B5',
     'a client that gives up',
     /c1 has sent nothing for \d+ ms.*Look at the client/,
     [RETRY, 'if (this.now() < 5000) $&'],

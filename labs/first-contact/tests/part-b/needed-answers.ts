@@ -1,6 +1,7 @@
 import { labTest, type Subject } from '@netsplit/harness';
 import type { FirstContact } from '../../contract.ts';
 import { SERVER } from '../../given.ts';
+import { copiesBetween } from '../causes/expired-answer.ts';
 import { firstAnswerIsGone, forgotTooEarly } from '../causes/stalls.ts';
 import {
   ANSWER_WITHIN_MS,
@@ -70,7 +71,7 @@ export const anAnswerIsKeptWhileItMayBeNeeded = labTest<FirstContact>({
     );
     cluster.expect(
       again === undefined,
-      `no reply reached c1 for a minute, and ${SERVER} printed '${again?.data.line}' again`,
+      `no reply reached c1 for a minute, and ${SERVER} printed '${again?.data.line}' again${copiesBetween(cluster, once, again)}`,
       again,
       copy?.event === again?.event
         ? `The first copy was printed again, and ${MANY + 2} requests came before this one. If B1 passes, look for code that works only for small numbers: it compares numbers as text, reads one digit of a key, or has room for only so many answers.`
