@@ -542,6 +542,7 @@ it.each([
   ['G8', 'an-orphaned-hint-replaces-the-copy', /Reconcile such a hint with your copy/],
   ['E12', 'a-join-drops-the-requests', /asked to join again.*keeps its waiting requests/],
   ['F8', 'a-former-keeper-confirmed', /confirmation of a former keeper does not count/],
+  ['F8', 'a-handover-overwrites-the-copy', /has lost "two".*must not overwrite that copy/],
   ['F8', 'confirmations-outlast-a-write', /covers only the versions that were sent/],
   ['F8', 'waits-for-a-keeper-that-left', /Begin its handover anew in onMembers/],
   ['F8', 'last-writer-wins', /n2 had "two" before it left, so the handover is not the cause/],

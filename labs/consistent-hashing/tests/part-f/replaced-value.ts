@@ -100,7 +100,7 @@ function whyNotReplaced(
 
 /** n2 misses the write that replaces its value, and hands the old value over. */
 export async function handOverAReplacedValue(subject: Subject<ConsistentHashing>): Promise<void> {
-  const { store, leave } = await leaveAfterAWriteAt(subject, 'n1');
+  const { store, leave, written } = await leaveAfterAWriteAt(subject, 'n1');
   await store.runUntil(() => leave.answered, {
     withinMs: EVENTUALLY_MS,
     what: 'n2 is asked to leave, and answers',
@@ -111,6 +111,13 @@ export async function handOverAReplacedValue(subject: Subject<ConsistentHashing>
       advice: CONFIRM_IT,
     }),
   });
+  const { values } = await kept(store, 'n1', 'k1');
+  store.expect(
+    !written.includes('two') || values.includes('two'),
+    `n2 was cut off when a client replaced "one" under k1 with "two" at n1. Then n2 left, and handed its copy to n1. Now n1 has ${listed(values)}, and has lost "two"`,
+    store.operations.at(-1),
+    'A handover may be older than the copy of its keeper, so it must not overwrite that copy. The keeper stores reconcile([...own, ...arrived]), as it does for a write.',
+  );
 }
 
 /** Two keepers have "one". During a cut, `writer` replaces it with "two", and n2 is asked to leave. Then the cut ends. */
