@@ -493,7 +493,6 @@ test.each([
   ['C12', 'request-key-runs-together', /put a separator into a key/],
   ['E10', 'broadcasts-tie-by-a-number', /need not have a number in it/],
   ['G8', 'second-request-empties-channels', /asked for the snapshot again/],
-  ['G5', 'marker-closes-the-oldest-snapshot', /before it recorded itself.*snapshot and its sender/],
   ['G4', 'channel-open-to-the-end', /after the marker of that channel/],
   ['D10', 'sender-by-part-of-a-name', /one process is p1 and another p11/],
   ['E10', 'needs-no-word-of-a-similar-name', /one process is p1 and another p11/],

@@ -20,7 +20,7 @@ test.each<readonly [id: string, mistake: string, edit: Edit, says: RegExp]>([
       NOTE_THE_WORD,
       `if (message.kind === 'acknowledge' && this.waiting.length === 0) return; ${NOTE_THE_WORD}`,
     ],
-    /word of p3 came at #\d+, before the broadcast itself.*also while the queue is empty/,
+    /word of p\d came at #\d+, before the broadcast itself.*also while the queue is empty/,
   ],
   [
     'E3',

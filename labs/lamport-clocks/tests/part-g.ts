@@ -4,6 +4,7 @@ import type { Cluster, ClusterSpec, Finding, LabTest, Need, Subject } from '@net
 import type { NodeId } from '@netsplit/simulator';
 import fc from 'fast-check';
 import type { Bank, Snapshot, Transfer } from '../contract.ts';
+import { expectListsNotSwapped, expectNoLimitOnLists } from './causes/swapped-lists.ts';
 import { linkTimers, OPENING_BALANCE } from '../given.ts';
 import { USE_THE_LINKS } from './causes/link-misuse.ts';
 import { markerOn, whyNotComplete } from './causes/not-complete.ts';
@@ -189,19 +190,17 @@ const twoAtOnce = labTest<Bank>({
     const busy = bank(subject, { nodes: numbered(2, 'branch') });
     for (const name of names) busy.request('p1', snapshot(name));
     busy.request('p2', transfer('p1', 10));
-    for (const name of names) {
-      await theSnapshotIsComplete(busy, name, 1000);
-      expectConsistentCut(busy, name);
-    }
+    for (const name of names) await theSnapshotIsComplete(busy, name, 1000);
+    expectNoLimitOnLists(busy, names);
+    for (const name of names) expectConsistentCut(busy, name);
     // The markers reach p1 in another order than it recorded the snapshots, and the money belongs only to 'one'.
     const crossed = bank(subject, { nodes: numbered(2, 'branch') });
     crossed.request('p1', snapshot('one'));
     crossed.request('p2', transfer('p1', 10));
     crossed.request('p2', snapshot('two'), { atMs: 1 });
-    for (const name of ['two', 'one']) {
-      await theSnapshotIsComplete(crossed, name, 1000);
-      expectConsistentCut(crossed, name);
-    }
+    for (const name of ['two', 'one']) await theSnapshotIsComplete(crossed, name, 1000);
+    expectListsNotSwapped(crossed, 'one', 'two');
+    for (const name of ['two', 'one']) expectConsistentCut(crossed, name);
   },
 });
 

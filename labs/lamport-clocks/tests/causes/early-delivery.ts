@@ -25,6 +25,14 @@ export function deliveredBeforeItsTurn(cluster: Processes): Cause {
     const cause = wordMissing(cluster, delivery, time) ?? passedOver(cluster, delivery, time);
     if (cause !== undefined) return cause;
   }
+  if (isInOrderOfArrival(cluster)) {
+    return {
+      sentence:
+        'Only broadcasts with equal times are out of order, and each process delivered them as they came to it',
+      at: deliveries.at(-1),
+      advice: `The order of arrival differs from process to process. Sort the queue by time, and equal times by the name of the sender. If your code does that, check that it sorts before each delivery, and that each broadcast, your own too, has exactly the time in its message.`,
+    };
+  }
   return {
     sentence: 'Only broadcasts with equal times are out of order',
     at: deliveries.at(-1),
@@ -75,6 +83,26 @@ function passedOver(cluster: Processes, delivery: Delivery, time: number): Cause
     return { sentence, at: delivery, advice: SORT_THE_QUEUE };
   }
   return undefined;
+}
+
+/** Whether every process has delivered the broadcasts in the order in which it made or got them. */
+function isInOrderOfArrival(cluster: Processes): boolean {
+  const { acts, nodes } = cluster;
+  return nodes.every((node) => {
+    const arrivals = cluster
+      .outputs('delivered')
+      .filter((act) => act.node === node)
+      .map(({ data: { from, number } }) => {
+        const came =
+          from === node
+            ? acts.filter((act) => act.kind === 'requested' && act.node === node)
+            : handedOver(acts, from, node).flatMap(({ act, payload }) =>
+                payload.kind === 'broadcast' ? [act] : [],
+              );
+        return came[number - 1]?.event ?? NaN;
+      });
+    return arrivals.every((event, index) => event >= (arrivals[index - 1] ?? 0));
+  });
 }
 
 function told({ node, event, data }: Delivery, time: number): string {

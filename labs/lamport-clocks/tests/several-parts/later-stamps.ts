@@ -11,8 +11,8 @@ import { EVERY_MS, isReachedInAStream, STREAM_MS } from '../stream.ts';
 
 type Queueing = Mutex | TotalOrderBroadcast;
 
-/** The processes that ask later, one in each run. */
-const LATECOMERS = ['p1', 'p2'];
+/** The processes that ask later, one in each run. A mistake that shows only with p1 itself is in its own requests. */
+const LATECOMERS = ['p2', 'p1'];
 /** So many that the last one has a greater time than the acknowledgement of p3. */
 const LATER = 6;
 const WAIT_MS = 300;
@@ -34,6 +34,7 @@ export const aRequestDoesNotWaitForLaterOnes = labTest<Mutex>({
         `the first request of p1 is the earliest of all, and since #${word?.event} p1 has heard something later from every ` +
           `other process. It has not entered in ${WAIT_MS} ms. Only the later requests of ${latecomer} lack a word of p3`,
         word,
+        whyItWaits(latecomer, 'request'),
       );
       cluster.heal();
       await everyoneIsServed(cluster, 2000);
@@ -62,6 +63,7 @@ export const aBroadcastDoesNotWaitForLaterOnes = labTest<TotalOrderBroadcast>({
         `the first broadcast of p1 is the earliest of all, and since #${word?.event} p1 has heard something later from every ` +
           `other process. It has not delivered it in ${WAIT_MS} ms. Only the later broadcasts of ${latecomer} lack a word of p3`,
         word,
+        whyItWaits(latecomer, 'broadcast'),
       );
       cluster.heal();
       await everythingIsDelivered(cluster, 2000);
@@ -69,6 +71,13 @@ export const aBroadcastDoesNotWaitForLaterOnes = labTest<TotalOrderBroadcast>({
     await expectDeliveryInAStream(subject);
   },
 });
+
+/** Advice for a first entry of the queue that waits behind later ones of `latecomer`. */
+function whyItWaits(latecomer: NodeId, kind: 'request' | 'broadcast'): string {
+  return latecomer === 'p1'
+    ? `The same run passed when p2 made the later ${kind}s, so look at onRequest. Keep what you have heard when you make another ${kind}, and go on comparing it with the time of the first one.`
+    : `The later ${kind}s hold up the first one. Decide on the first of your queue alone: compare what you have heard with its time, not with that of a later ${kind} or with your clock.`;
+}
 
 /** p1 broadcasts without a pause. Its first broadcast must not wait for the end of the stream. */
 async function expectDeliveryInAStream(subject: Subject<TotalOrderBroadcast>): Promise<void> {
