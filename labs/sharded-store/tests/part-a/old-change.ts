@@ -57,6 +57,24 @@ async function expectOnceAfterRestart(subject: Subject<ShardedStore>): Promise<v
   );
 }
 
+async function expectOnceBesideARequest(subject: Subject<ShardedStore>): Promise<void> {
+  const cluster = store(subject, { invariants: [mastersAgree] });
+  await ask(cluster, join('g1', 'g2'));
+  await moveWithLateCopy(cluster, LATE_MS);
+  await ask(cluster, move(0, 'g2'));
+  cluster.cutOneWay('m2', LOG);
+  const asked = cluster.request('m2', query());
+  await cluster.runFor(LATE_MS);
+  cluster.heal();
+  const { shards } = await configurationFrom(cluster, asked, ': the network has healed');
+  cluster.expect(
+    shards[0] === 'g2',
+    `the last move gave shard 0 to g2, and m2 answers that it is with ${shards[0] ?? 'nobody'}. A copy of an earlier move reached the log while m2 had that query open`,
+    asked,
+    'Only the ids that have come out of the log say whether an entry is a copy. The open requests of a master play no part in that.',
+  );
+}
+
 async function expectOnceAfterMinutes(subject: Subject<ShardedStore>): Promise<void> {
   const cluster = lastingStore(subject);
   await ask(cluster, join('g1', 'g2'));
@@ -90,6 +108,7 @@ export const oldChange = labTest<ShardedStore>({
       `A copy of the first move reached the log after up to ${CHANGES} later ones`,
     );
     await expectOnceAfterRestart(subject);
+    await expectOnceBesideARequest(subject);
     await expectOnceAfterMinutes(subject);
   },
 });

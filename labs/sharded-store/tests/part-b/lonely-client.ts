@@ -4,6 +4,7 @@ import { labTest, type Subject } from '@netsplit/harness';
 import type { ShardedStore } from '../../contract.ts';
 import { invariants } from '../rules.ts';
 import { ANSWER_WITHIN_MS, ask, done, join, put, store } from '../store.ts';
+import { expectQuickRetries } from './many-retries.ts';
 
 const CUT_MS = 20_000;
 
@@ -78,5 +79,6 @@ export const lonelyClient = labTest<ShardedStore>({
       }),
     });
     await retriesAnyKey(subject);
+    await expectQuickRetries(subject);
   },
 });

@@ -6,7 +6,9 @@ import type { Join, Leave, ShardedStore } from '../../contract.ts';
 import { serversOf, SHARDS } from '../../given.ts';
 import { BusyClients } from '../busy-clients.ts';
 import { commandsOf, expectLinearizable } from '../history.ts';
+import { expectEleventhGroup } from '../part-a/eleventh-group.ts';
 import { expectMoveAcrossPlaces } from '../part-c/across-places.ts';
+import { expectTwoMovesAtOneServer } from '../part-c/two-waiting-moves.ts';
 import { invariants, toldConfiguration } from '../rules.ts';
 import {
   answerTo,
@@ -87,6 +89,7 @@ export const manyChanges = labTest<ShardedStore>({
   guide:
     'A master has many requests under way. Compute each configuration in onEntry, from the one before. With more groups than shards, some groups have joined and have no shard.',
   run: async (subject) => {
+    await expectEleventhGroup(subject);
     const cluster = store(subject, { invariants, network: { delayMs } });
     const staying = Array.from({ length: SHARDS }, (_, at) => `g${at + 1}`);
     const passing = (at: number): string => `g${SHARDS + at + 1}`;
@@ -180,6 +183,7 @@ const oneOfEachGroup = labTest<ShardedStore>({
     await expectNothingLost(cluster, clients);
     expectWaitsBelow(cluster, 2000);
     await expectMoveAcrossPlaces(subject);
+    await expectTwoMovesAtOneServer(subject);
   },
 });
 
