@@ -14,11 +14,13 @@ export function hadNoEffect({ crashedAfter, stopped, effects }: TraceEvent): boo
   );
 }
 
+/** Trace → the number of its last event with a recorded change. */
 const lastChanges = new WeakMap<Trace, number>();
 
 /** Whether the changes of fields were recorded for an event. A long run has them for all events, for its early ones, or for none. */
 export function hasStates({ n }: TraceEvent, trace: Trace): boolean {
   if (trace.events.length <= MOST_EVENTS_WITH_STATE || trace.keyframes.length > 0) return true;
-  const lastChange = (): number => trace.events.findLast(({ state }) => state)?.n ?? 0;
-  return n <= lastChanges.getOrInsertComputed(trace, lastChange);
+  const lastChange = lastChanges.get(trace) ?? trace.events.findLast(({ state }) => state)?.n ?? 0;
+  lastChanges.set(trace, lastChange);
+  return n <= lastChange;
 }

@@ -14,7 +14,7 @@ interface Wait {
   readonly name: string;
   readonly begin: TraceEvent;
   readonly dueMs: number;
-  /** The requests that have set it anew after `dueMs`, each with its first such event. */
+  /** The requests that have set it anew after `dueMs`, each with its last such event. */
   readonly postponers: Map<Asked, TraceEvent>;
 }
 
@@ -73,7 +73,7 @@ function waitsIn(trace: Trace): readonly Wait[] {
       const isRight = request === undefined || (watching.has(key) && request !== event);
       if (wait === undefined || isRight)
         waits.set(key, { name, begin: event, dueMs, postponers: new Map() });
-      else if (event.t / 1000 > wait.dueMs) wait.postponers.getOrInsert(request, event);
+      else if (event.t / 1000 > wait.dueMs) wait.postponers.set(request, event);
     }
     if (event.kind === 'timer' && !setsTimer(event, event.timer))
       waits.delete(`${event.node} ${event.timer}`);
