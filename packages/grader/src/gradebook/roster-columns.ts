@@ -162,7 +162,8 @@ export function columnsOf(
     const column = fromPlatform?.get(head) ?? BY_NAME.get(head);
     const title = titles[at] ?? head;
     if (column === undefined) {
-      const meant = nearest(head, OURS);
+      // Moodle's own column "Grade" is no misspelling of "gradescope".
+      const meant = head === 'grade' ? undefined : nearest(head, OURS);
       const ours = meant === undefined ? timeColumnLike(head) : undefined;
       if (ours !== undefined) {
         misnamed.push({ title, meant: ours });
@@ -227,7 +228,21 @@ function platformTitles(
     ]);
   }
   const [head = ''] = heads;
-  return beginsWithParticipants(heads, rows) ? new Map([[head, 'moodleParticipant']]) : undefined;
+  if (beginsWithParticipants(heads, rows)) return new Map([[head, 'moodleParticipant']]);
+  return isEditedWorksheet(heads, rows)
+    ? new Map([['identifier', 'moodleParticipant']])
+    : undefined;
+}
+
+/** A spreadsheet may have moved the columns of Moodle's English worksheet, or added rows without a participant. */
+function isEditedWorksheet(
+  heads: readonly string[],
+  rows: readonly (readonly string[])[],
+): boolean {
+  const at = heads.indexOf('identifier');
+  return (
+    heads.includes('grade') && rows.some((cells) => /^participant ?\d+$/i.test(cells[at] ?? ''))
+  );
 }
 
 /** The first column of Moodle's grading worksheet has "Participant 4711", in the exporter's language. */

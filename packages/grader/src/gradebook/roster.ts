@@ -176,7 +176,8 @@ function cellsOf({ cells }: Row, columns: readonly (Column | undefined)[]): Cell
 
 /** Why a line of an export is no student of the class; '' if that needs no note. */
 function whyNoStudent(cells: Cells): string | undefined {
-  const { role, id = '', login = '', email, canvasId } = cells;
+  const { role, login = '', email, canvasId } = cells;
+  const id = cells.id ?? cells.moodleParticipant ?? '';
   const name = nameOf(cells) ?? '';
   if (/^points possible$/i.test(name) && canvasId === undefined) return '';
   if (/^student, test$/i.test(name) && id === '' && email === undefined) {

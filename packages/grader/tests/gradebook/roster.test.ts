@@ -28,6 +28,24 @@ describe('a roster', () => {
     expect(parse(...lines).map(({ id }) => id)).toEqual(['a@x.edu', '2']);
   });
 
+  it.each([
+    ['a row of sums', 'Identifier,Email address,Grade', 'Participant 1,a@x.edu,', 'Total,,100'],
+    ['a row of units', 'Identifier,Email address,Grade', ',,-', 'Participant 1,a@x.edu,'],
+    ['its columns in another order', 'Grade,Email address,Identifier', ',a@x.edu,Participant 1'],
+  ])('of Moodle may have %s', (_, ...lines) => {
+    expect(parse(...lines)).toEqual([
+      { id: 'a@x.edu', name: 'a@x.edu', email: 'a@x.edu', moodleParticipant: '1' },
+    ]);
+  });
+
+  it("of Moodle needs no note on the worksheet's own columns", () => {
+    const notes: string[] = [];
+    parseRoster('roster.csv', 'Identifier,Grade\nParticipant 1,', {
+      onNote: (note) => notes.push(note),
+    });
+    expect(notes).toEqual([]);
+  });
+
   it.each(['none', 'N/A', 'No group', 'solo', '?', '#N/A', 'Default group', 'Standard-Gruppe'])(
     'makes no group of "%s"',
     (cell) => {
