@@ -99,3 +99,36 @@ test('a dry run names what a new roster or a mistyped round would cost', async (
   expect(text).toContain('d1/ada has no student');
   expect(text).toContain('Decision 1 has no effect: the class has no student bob.');
 });
+
+test('a dry run warns that another round has begun from this one, and that its reports would go', async () => {
+  const { grade, dryRun } = await aGradedClass();
+  await grade('--round', 'two', '--from', 'one');
+  const text = await dryRun('d2', '--round', 'one');
+  expect(text).toContain('Round two began from round one, and gets none of its later hand-ins');
+  expect(text).toContain('replaces the verdicts and any reports of round two');
+});
+
+test("a dry run names both partners of Gradescope's export, and follows its corrections", async () => {
+  const { lab, grade, dryRun } = aClass();
+  const exported = (folder: string, ...submitters: (readonly [name: string, sid: string])[]) => {
+    cpSync(join(lab.dir, 'solution'), join(lab.dir, folder, 'submission_5'), { recursive: true });
+    const lines = submitters.map(
+      ([name, sid], at) => `  - :name: ${name}\n    :sid: ${sid}\n    :email: ${at}@u.example\n`,
+    );
+    lab.write(
+      `${folder}/submission_metadata.yml`,
+      `submission_5:\n  :submitters:\n${lines.join('')}  :created_at: 2026-10-26 10:00:00.000000000 Z\n`,
+    );
+  };
+  exported('e1', ['Ada', 'ada'], ['Bob', 'bob'], ['Zy', 'typo']);
+  const first = await dryRun('e1');
+  expect(first).toContain('Ada: e1/submission_5');
+  expect(first).toContain('Bob: e1/submission_5');
+  expect(first.match(/\S+ \S+ has no student:/g)).toEqual([
+    'e1/submission_5 (2@u.example) has no student:',
+  ]);
+
+  await grade('e1', '--tests', 'A1', '--seeds', '1');
+  exported('e2', ['Ada', 'ada'], ['Bob', 'bob'], ['Cy', 'cy']);
+  expect(await dryRun('e2')).not.toContain('has no student');
+});

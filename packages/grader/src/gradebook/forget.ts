@@ -7,6 +7,7 @@ import { type Mention, mentionsOf } from './mentions.ts';
 import { platformStudentOf } from './redaction.ts';
 import { withCurrentIds } from './renamed.ts';
 import type { Student } from './roster.ts';
+import { keepsIdentifier, nameOf } from './same-person.ts';
 import { keyOf, StudentIndex } from './student-index.ts';
 
 /** The records to delete for a student, and the shared ones that stay. */
@@ -78,8 +79,13 @@ export function forgetPlan(
       studentsNamed(name, kept.handIns, kept.roster).some(isNamed));
   const current = withCurrentIds(kept.decisions, kept.handIns, kept.roster, kept.seen);
   // A stranded decision has the id of one student and the name of another. Without that name, it is of a student who has left.
+  // A holder with the line's name and email may be its student, with a corrected number.
   const stranded = current.stranded
-    .filter(({ holder, namesakes }) => namesakes.length > 0 && [holder, ...namesakes].some(isNamed))
+    .filter(({ holder, namesakes, line }) =>
+      namesakes.length > 0
+        ? [holder, ...namesakes].some(isNamed)
+        : isNamed(holder) && nameOf(holder) === nameOf(line) && keepsIdentifier(line, holder),
+    )
     .map(({ decision }) => decision);
   const about = [...current.decisions.filter(isAbout).map(({ id }) => id), ...stranded];
   const { roster = [], seen = [] } = kept;

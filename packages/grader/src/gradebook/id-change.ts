@@ -18,7 +18,7 @@ const MOST_NAMESAKES = 2;
 export interface IdChange {
   /** The student who has the id now. */
   readonly holder: Student;
-  /** The other students who have the line's name. */
+  /** The other students who have the line's name, unless both their email and their number differ from the line's. */
   readonly namesakes: readonly Student[];
   /** The one of them who also has the line's email or number. */
   readonly successor?: Student;
@@ -45,10 +45,13 @@ export function idChangeSearch(
   const isRenumbered = roster.filter(hasNewNumbers).length > MOST_NAMESAKES;
   return (line, holder) => {
     const isOther = (one: Student): boolean => one !== holder;
-    const namesakes = (byName.get(nameOf(line)) ?? []).filter(isOther);
+    const alike = (byName.get(nameOf(line)) ?? []).filter(isOther);
+    const namesakes = alike.filter(
+      (one) => !hasOtherEmail(line, one) || !hasOtherNumbers(line, one),
+    );
     const isKept = keepsIdentifier(line, holder);
     const related = isKept ? [] : listed.linesOf(line).filter(isOther);
-    const [successor, rival] = related.filter((one) => namesakes.includes(one));
+    const [successor, rival] = related.filter((one) => alike.includes(one));
     if (successor !== undefined && rival === undefined) return { holder, namesakes, successor };
     const earlier = namesakesWithOtherId(holder);
     if (nameOf(line) === nameOf(holder)) {
@@ -56,13 +59,17 @@ export function idChangeSearch(
       const hasOtherRow = !isKept && earlier.some((one) => keepsIdentifier(one, holder));
       const hasMoved = hasOtherRow && hasOtherEmail(line, holder);
       // A namesake may get the login and the email of a student who has left, but never their numbers.
-      const isNewcomer = hasOtherNumbers(line, holder) && (hasOtherRow || !isRenumbered);
+      // If the id has changed with the number, the line was corrected.
+      const isNewcomer =
+        keyOf(line.id) === keyOf(holder.id) &&
+        hasOtherNumbers(line, holder) &&
+        (hasOtherRow || !isRenumbered);
       return hasMoved || isNewcomer ? { holder, namesakes } : undefined;
     }
     // The line's name is on another row now, or the holder's name was on another row before.
     const hasMovedName = isKept
-      ? namesakes.length > 0 && earlier.some((one) => !keepsIdentifier(one, holder))
-      : namesakes.length > 0 || earlier.length > 0;
+      ? alike.length > 0 && earlier.some((one) => !keepsIdentifier(one, holder))
+      : alike.length > 0 || earlier.length > 0;
     const isStranger = !isKept && hasOtherEmail(line, holder) && !mayBeRenamed(line, holder);
     return hasOtherNumbers(line, holder) || related.length > 0 || hasMovedName || isStranger
       ? { holder, namesakes }

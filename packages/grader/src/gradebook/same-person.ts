@@ -75,6 +75,7 @@ export function sharesName(one: Student, other: Student): boolean {
 /** Finds the lines about a person without a look at all others. */
 export class PersonIndex {
   readonly #byIdentifier = new Map<string, Student[]>();
+  readonly #byParticipant = new Map<string, Student[]>();
 
   constructor(lines: readonly Student[]) {
     for (const line of lines) this.add(line);
@@ -83,12 +84,24 @@ export class PersonIndex {
   add(line: Student): void {
     for (const name of new Set(identifiersOf(line)))
       this.#byIdentifier.set(name, [...(this.#byIdentifier.get(name) ?? []), line]);
+    const participant = participantKeyOf(line);
+    if (participant === undefined) return;
+    this.#byParticipant.set(participant, [...(this.#byParticipant.get(participant) ?? []), line]);
   }
 
   linesOf(person: Student): readonly Student[] {
     const alike = identifiersOf(person).flatMap((name) => this.#byIdentifier.get(name) ?? []);
-    return [...new Set(alike)].filter((line) => isSamePerson(line, person));
+    const same = [...new Set(alike)].filter((line) => isSamePerson(line, person));
+    return same.length > 0 ? same : (this.#byParticipant.get(participantKeyOf(person) ?? '') ?? []);
   }
+}
+
+/**
+ * A Moodle site gives each pair of a user and an assignment a number of its own. Another site counts anew, so the number counts
+ * only with the name, and only if nothing else finds the person.
+ */
+function participantKeyOf(line: Student): string | undefined {
+  return line.moodleParticipant && `${line.moodleParticipant} ${nameOf(line)}`;
 }
 
 function identifiersOf({ id, email, login, sisId, canvasId, moodleId, github }: Student): string[] {

@@ -1,5 +1,6 @@
 import { type Gradebook, worthOfRound } from '../gradebook/gradebook.ts';
 import type { StudentGrade } from '../gradebook/student-grade.ts';
+import { lostDecisions } from '../gradebook/lost-decisions.ts';
 import { isOfOtherVariant } from '../gradebook/other-variant.ts';
 import { pointsText } from '../gradebook/points.ts';
 import { shareFailed, type TestStatistics } from '../gradebook/statistics.ts';
@@ -266,7 +267,9 @@ function unclaimed({ unclaimed: handIns }: Gradebook): Markup | undefined {
   );
 }
 
-function decisions({ rulings }: Gradebook): Markup | undefined {
+function decisions(book: Gradebook): Markup | undefined {
+  const { rulings } = book;
+  const lost = lostDecisions(book);
   const rows = [
     ...[...rulings.voided.values()].map(({ decision, test, by, why }) => ({
       decision,
@@ -281,24 +284,27 @@ function decisions({ rulings }: Gradebook): Markup | undefined {
       by,
       why,
     })),
-  ].toSorted((one, other) => one.decision - other.decision);
-  if (rows.length === 0) return undefined;
-  return section(
-    'Decisions',
-    scrollingTable(
-      'Decisions that hold',
-      ['No.', 'What', 'By', 'Why'].map((title) => columnHead(title)),
-      rows.map(
-        ({ decision, what, by, why }) =>
-          html`<tr>
-            <td>${decision}</td>
-            <td>${what}</td>
-            <td>${by}</td>
-            <td>${why}</td>
-          </tr>`,
+  ]
+    .filter(({ decision }) => !lost.some((one) => one.decision === decision))
+    .toSorted((one, other) => one.decision - other.decision);
+  const body = lost.map(({ warning }) => html`<p class="notice">${warning}</p>`);
+  if (rows.length > 0)
+    body.push(
+      scrollingTable(
+        'Decisions that hold',
+        ['No.', 'What', 'By', 'Why'].map((title) => columnHead(title)),
+        rows.map(
+          ({ decision, what, by, why }) =>
+            html`<tr>
+              <td>${decision}</td>
+              <td>${what}</td>
+              <td>${by}</td>
+              <td>${why}</td>
+            </tr>`,
+        ),
       ),
-    ),
-  );
+    );
+  return body.length === 0 ? undefined : section('Decisions', body);
 }
 
 function alike({ similar = [], similarNotes = [] }: ClassPageOptions): Markup | undefined {

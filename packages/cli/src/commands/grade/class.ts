@@ -163,7 +163,7 @@ export async function gradeTheClass(
         rules,
         context,
       );
-      saySummary(book, folder, context);
+      await saySummary(book, folder, context);
       sayFollowUps(followUps, book, folder, context);
       await sayFilesOfLeft(book, store, round, context);
       sayWaitingFiles(received, rules, context);

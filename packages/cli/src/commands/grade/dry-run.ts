@@ -1,9 +1,11 @@
+import { resolve } from 'node:path';
 import type { Lab } from '@netsplit/course';
 import type { HandIn, RoundOptions } from '@netsplit/grader';
 import { type Language, LANGUAGES } from '@netsplit/languages/language';
 import type { Context } from '../../command.ts';
 import { ExitCode } from '../../exit-code.ts';
-import { lostDecisionWarnings } from './lost-decisions.ts';
+import { warnOfSuccessor } from './chosen-class.ts';
+import { warnOfOtherRound } from './class-messages.ts';
 import { withNamedStudents } from './named-students.ts';
 import { plannedRound, type PlanOptions } from './planned-round.ts';
 import { otherTestsWarning } from './progress.ts';
@@ -22,10 +24,13 @@ export async function dryRun(
   const { terminal, desk } = context;
   const {
     attribute,
+    changedByExport,
     examineJail,
     findClass,
     gradebookOf,
+    gradescopeFolder,
     languageOfSubmission,
+    lostDecisions,
     otherTestsCheck,
     passedOverWarning,
     PLAIN_RUBRIC,
@@ -50,20 +55,26 @@ export async function dryRun(
     attempt: 1,
     submission: submission?.hash ?? '',
   }));
-  const earlier = kept?.handIns ?? [];
+  const changes = new Map(changedByExport(inside.submissions, kept?.handIns ?? []));
+  const earlier = (kept?.handIns ?? []).map((one) => ({ ...one, ...changes.get(one) }));
   const all = [...earlier, ...withNamedStudents(handIns, { round: wanted }, planned.answers)];
   const matched = attribute(all, roster, kept?.seen);
-  const unclaimed = new Map(matched.unclaimed.map(({ handIn, why }) => [handIn.path, why]));
+  const unclaimed = new Map(matched.unclaimed.map(({ handIn, why }) => [placeOf(handIn), why]));
   const owners = new Map(
     matched.parties.flatMap(({ members, handIns: theirs }) =>
-      theirs.map(({ path }) => [path, members.map(({ name }) => name).join(', ')] as const),
+      theirs.map((one) => [placeOf(one), members.map(({ name }) => name).join(', ')] as const),
     ),
   );
   const { dim, yellow } = terminal.colours;
-  for (const { student, path, submission, problem } of found) {
-    const why = unclaimed.get(path);
-    const name = owners.get(path) ?? student;
-    if (why !== undefined) terminal.say(yellow(`${desk.shown(path)} has no student: ${why}.`));
+  const sayUnclaimed = (one: Pick<HandIn, 'student' | 'path' | 'who'>, why: string): void => {
+    const account = gradescopeFolder(one) === undefined ? '' : ` (${one.student})`;
+    terminal.say(yellow(`${desk.shown(one.path)}${account} has no student: ${why}.`));
+  };
+  for (const one of found) {
+    const { student, path, submission, problem } = one;
+    const why = unclaimed.get(placeOf(one));
+    const name = owners.get(placeOf(one)) ?? student;
+    if (why !== undefined) sayUnclaimed(one, why);
     const language = submission && languageOfSubmission(submission);
     const doubt =
       refusedLanguage(language, planned.languages) ?? passedOverWarning(submission?.passedOver);
@@ -71,14 +82,13 @@ export async function dryRun(
     else if (doubt !== undefined) terminal.say(yellow(`${name}: ${desk.shown(path)}; ${doubt}`));
     else if (why === undefined) terminal.say(`${name}: ${desk.shown(path)}`);
   }
-  const listed = new Set(found.map(({ path }) => path));
+  const listed = new Set(found.map(placeOf));
   for (const { handIn, why, isDecided } of matched.unclaimed) {
-    if (!isDecided && !listed.has(handIn.path))
-      terminal.say(yellow(`${desk.shown(handIn.path)} has no student: ${why}.`));
+    if (!isDecided && !listed.has(placeOf(handIn))) sayUnclaimed(handIn, why);
   }
   if (kept !== undefined) {
     const book = gradebookOf({ ...kept, handIns: all, roster, rubric: PLAIN_RUBRIC, verdicts: [] });
-    for (const warning of lostDecisionWarnings(book)) terminal.say(yellow(warning));
+    for (const { warning } of lostDecisions(book)) terminal.say(yellow(warning));
   }
   for (const { path, why } of inside.leftOut.filter(({ isUsual }) => isUsual !== true)) {
     terminal.say(dim(`${desk.shown(path)} is ignored: ${why}.`));
@@ -101,6 +111,12 @@ export async function dryRun(
     wanted.host === 'direct' ? [] : (await examineJail()).filter(({ holds }) => !holds);
   terminal.say();
   if (planned.note !== undefined) terminal.say(planned.note);
+  const { own, rounds } = planned;
+  if (own !== undefined) {
+    warnOfSuccessor(own, rounds, context);
+    const out = resolve(desk.cwd, options.out ?? 'results');
+    warnOfOtherRound(own, rounds, paths.length > 0 ? earlier.length : 0, out, context);
+  }
   terminal.say(
     `Hand-ins: ${all.length - repeated.length}. Different solutions: ${codes}. Tests: ${tests.length}. Nothing was run or written.`,
   );
@@ -122,7 +138,7 @@ export async function dryRun(
       submission: submission?.hash,
       files: submission?.files.length,
       problem,
-      unclaimed: unclaimed.get(path),
+      unclaimed: unclaimed.get(placeOf({ student, path })),
     })),
     leftOut: inside.leftOut,
     otherTests,
@@ -130,6 +146,11 @@ export async function dryRun(
     canJail: failing.length === 0,
   });
   return ExitCode.ok;
+}
+
+/** Partners share a folder in Gradescope's export, so the path alone does not tell their hand-ins apart. */
+function placeOf({ student, path }: Pick<HandIn, 'student' | 'path'>): string {
+  return JSON.stringify([student, path]);
 }
 
 function isSameHandIn(one: HandIn, other: HandIn): boolean {

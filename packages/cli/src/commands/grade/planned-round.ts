@@ -33,6 +33,10 @@ interface PlannedRound {
   readonly answers: readonly Whose[];
   /** Absent if the round would begin empty. */
   readonly kept: KeptClass | undefined;
+  /** All rounds of the class. */
+  readonly rounds: readonly KeptRound[];
+  /** The round itself, if it has begun. */
+  readonly own: KeptRound | undefined;
   /** Says how the round relates to those of the class. */
   readonly note: string | undefined;
   /** The error with which the grading would end. */
@@ -54,7 +58,7 @@ export async function plannedRound(
   options: PlanOptions,
   context: Context,
 ): Promise<PlannedRound> {
-  const { expectSameOptions, termsOf } = await import('@netsplit/grader');
+  const { expectSameOptions, termsOf, unfinishedGradings } = await import('@netsplit/grader');
   const store = await classToRead(options, context);
   const opened = store === 'unknown' ? undefined : store;
   try {
@@ -77,8 +81,9 @@ export async function plannedRound(
       if (own !== undefined) expectSameOptions(own, wanted, terms);
     });
     const languages = wanted.languages ?? source?.settings.languages ?? [];
-    const note = noteOn(wanted.name, kept, rounds);
-    return { tests: terms.tests, languages, roster, answers, kept, note, refusal };
+    const unfinished = opened && own ? (await unfinishedGradings(opened, own)).all : 0;
+    const note = noteOn(wanted.name, kept, rounds, unfinished);
+    return { tests: terms.tests, languages, roster, answers, kept, rounds, own, note, refusal };
   } finally {
     await opened?.close();
   }
@@ -164,6 +169,7 @@ function noteOn(
   name: string,
   kept: KeptClass | undefined,
   rounds: readonly KeptRound[],
+  unfinished: number,
 ): string | undefined {
   if (kept === undefined) {
     if (rounds.length === 0) return undefined;
@@ -171,7 +177,8 @@ function noteOn(
     return `Round ${name} is new: it gets no hand-in and no decision of ${others}.`;
   }
   const handIns = count(kept.handIns.length, 'hand-in');
+  const rest = unfinished === 0 ? '' : ` Not graded yet: ${count(unfinished, 'solution')}.`;
   return kept.round.name === name
-    ? `Round ${name} has ${handIns} already.`
+    ? `Round ${name} has ${handIns} already.${rest}`
     : `Round ${name} would take ${handIns} from round ${kept.round.name}.`;
 }

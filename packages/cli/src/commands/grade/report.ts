@@ -25,7 +25,6 @@ import { warnOfUnfinishedRegrade } from './unfinished.ts';
 import { warnOfUnused } from '../../terminal/unused-options.ts';
 import { timeWarnings } from './time-warnings.ts';
 import { sayWaitingFiles, writeHandInTables } from './hand-in-tables.ts';
-import { lostDecisionWarnings } from './lost-decisions.ts';
 import { namedStudents, storeNamedStudents } from './named-students.ts';
 
 interface ReportOptions extends PlaceOptions, RulesOptions {
@@ -95,7 +94,7 @@ async function report(given: ReportOptions, context: Context): Promise<ExitCode>
       options,
       context,
     );
-    saySummary(book, folder, context);
+    await saySummary(book, folder, context);
     sayFollowUps(followUps, book, folder, context);
     // File names may contain names of students.
     if (!book.isAnonymous) {
@@ -287,7 +286,12 @@ function secretOf({ secret, out }: ReportOptions, cwd: string): string {
 }
 
 /** Prints a summary of a gradebook. */
-export function saySummary(book: Gradebook, folder: string, { terminal, desk }: Context): void {
+export async function saySummary(
+  book: Gradebook,
+  folder: string,
+  { terminal, desk }: Context,
+): Promise<void> {
+  const { lostDecisions } = await import('@netsplit/grader');
   const { bold, dim, yellow } = terminal.colours;
   const { students, handedIn, scores } = book.statistics;
   const open = book.students.filter(({ isOpen }) => isOpen).length;
@@ -312,7 +316,7 @@ export function saySummary(book: Gradebook, folder: string, { terminal, desk }: 
     terminal.say(yellow(`The time of ${name}${where} is not used: ${why}.`));
   }
   for (const warning of timeWarnings(book)) terminal.say(yellow(warning));
-  for (const warning of lostDecisionWarnings(book)) terminal.say(yellow(warning));
+  for (const { warning } of lostDecisions(book)) terminal.say(yellow(warning));
   const { voided, overrides, comments } = book.rulings;
   if (book.isAnonymous && voided.size + overrides.length + comments.length > 0) {
     terminal.say(

@@ -1,0 +1,64 @@
+// The registrar corrects one cell of a student's line. Files and decisions have to stay with that student, and with nobody else.
+
+import { expect, test } from 'vitest';
+import { classWith, useGradedClass } from './changing-roster.ts';
+
+useGradedClass();
+
+test('an override follows a corrected ID number of Moodle', async () => {
+  const { roster, grade, points } = await classWith('number', 'name,ID number,email');
+  roster('Ada Lovelace,500001,ada@u.example');
+  await grade('override', 'ada@u.example', '1', '--why', 'copied');
+  roster('Ada Lovelace,500011,ada@u.example');
+  expect(await grade('report')).not.toContain('no effect');
+  expect(points()).toEqual({ 'ada@u.example': 1 });
+});
+
+test("an override follows a new email in Moodle's worksheet, by the participant's number", async () => {
+  const { roster, grade, points } = await classWith('email', 'Identifier,Full name,Email address');
+  roster('Participant 101,Wei Chen,w@u.example', 'Participant 102,Wei Chen,y@u.example');
+  await grade('override', 'w@u.example', '1', '--why', 'oral exam');
+  roster('Participant 101,Wei Chen,wei@u.example', 'Participant 102,Wei Chen,y@u.example');
+  expect(await grade('report')).not.toContain('no effect');
+  expect(points()).toEqual({ 'wei@u.example': 1, 'y@u.example': 0 });
+});
+
+test('a decision without effect is not laid on a namesake with another email and number', async () => {
+  const { roster, grade, read } = await classWith('namesake', 'student,name,email,sis id');
+  const namesake = 'wchen2,Wei Chen,y@u.example,s2';
+  roster('wchen,Wei Chen,w@u.example,s1', namesake);
+  await grade('override', 'wchen', '1', '--why', 'oral exam');
+  roster('wchen,Wei Chen,w@u.example,s11', namesake);
+  expect(await grade('report')).toContain('Decision 1 has no effect');
+  expect(read('reports/follow-up.csv')).toMatch(/w@u\.example.*decision 1/);
+  expect(read('reports/follow-up.csv')).not.toMatch(/y@u\.example.*decision 1/);
+  expect(await grade('forget', 'wchen2')).toContain('0 decisions');
+  expect(await grade('forget', 'wchen')).toContain('1 decision');
+});
+
+test('the page of the class says which decisions have no effect', async () => {
+  const { roster, grade, read } = await classWith('page', 'student,name,email');
+  roster('ada,Ada Lovelace,a@u.example', 'jim,Jim Gray,j@u.example', 'wei,Wei Chen,w@u.example');
+  for (const student of ['ada', 'jim', 'wei'])
+    await grade('override', student, '1', '--why', 'ill');
+  roster('ada,Ada Lovelace,a@u.example', 'wei,Wendy Chen,y@u.example');
+  expect(await grade('report')).toContain(
+    'the class has no student jim. If that student has another id now, withdraw it, and make it again.',
+  );
+  const page = read('reports/class.html')
+    .replaceAll(/<[^>]*>/g, '')
+    .replaceAll(/\s+/g, ' ');
+  expect(page).toContain('ada has 1 as score');
+  expect(page).not.toContain('jim has 1');
+  expect(page).toContain('Decision 2 has no effect: the class has no student jim.');
+  expect(page).toContain('Decision 3 has no effect: it was about Wei Chen as wei');
+});
+
+test("a participant's number does not outweigh an email that has stayed", async () => {
+  const { roster, grade, points } = await classWith('anew', 'Identifier,Full name,Email address');
+  roster('Participant 101,Wei Chen,w@u.example', 'Participant 102,Wei Chen,y@u.example');
+  await grade('override', 'w@u.example', '1', '--why', 'oral exam');
+  roster('Participant 102,Wei Chen,w@u.example', 'Participant 101,Wei Chen,y@u.example');
+  await grade('report');
+  expect(points()).toEqual({ 'w@u.example': 1, 'y@u.example': 0 });
+});
