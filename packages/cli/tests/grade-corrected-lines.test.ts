@@ -62,3 +62,10 @@ test("a participant's number does not outweigh an email that has stayed", async 
   await grade('report');
   expect(points()).toEqual({ 'w@u.example': 1, 'y@u.example': 0 });
 });
+
+test('a pair of similar submissions tells namesakes apart', async () => {
+  const { roster, grade, read } = await classWith('similar', 'student,name,github');
+  roster('s1,Wei Chen,alice', 's2,Wei Chen,bob');
+  await grade('report');
+  expect(read('reports/class.html')).toMatch(/<summary>.*?<bdi>Wei Chen \(s2\)<\/bdi>/s);
+});

@@ -1,6 +1,6 @@
 import type { Gradebook, Student } from '@netsplit/grader';
 
-/** A student's name for the terminal, with the id if a classmate has the same name. */
+/** A student's name, with the id if a classmate has the same name. */
 export function shownName(student: Student, { students }: Gradebook): string {
   const hasNamesake = students.some(
     (other) => other.student.name === student.name && other.student.id !== student.id,

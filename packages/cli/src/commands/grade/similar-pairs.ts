@@ -1,6 +1,7 @@
 import type { Lab } from '@netsplit/course';
 import type { ClassStore, ComparedFile, Gradebook, KeptRound, ShownPair } from '@netsplit/grader';
 import { publicCodeOf } from './public-code.ts';
+import { shownName } from './shown-name.ts';
 
 /** The page of the class shows at most this many pairs. */
 const MOST_PAIRS = 50;
@@ -12,7 +13,7 @@ const MOST_PAIRS = 50;
 export async function similarPairs(
   store: ClassStore,
   round: KeptRound,
-  { students }: Gradebook,
+  book: Gradebook,
   lab: Lab,
 ): Promise<{ readonly similar: readonly ShownPair[]; readonly similarNotes: readonly string[] }> {
   const { commonCodeNote, findSimilar, gradescopeFolder, shownPairs } =
@@ -20,7 +21,7 @@ export async function similarPairs(
   const code = await publicCodeOf(lab);
   const filesOf = new Map<string, readonly ComparedFile[]>();
   const submissions = [];
-  for (const { student, attempt } of students) {
+  for (const { student, attempt } of book.students) {
     const hash = attempt?.handIn.submission ?? '';
     const files = hash === '' ? undefined : (await store.submission(round, hash))?.files;
     if (files === undefined) continue;
@@ -35,7 +36,7 @@ export async function similarPairs(
     submissions,
     ...code.references,
   });
-  const names = new Map(students.map(({ student }) => [student.id, student.name]));
+  const names = new Map(book.students.map(({ student }) => [student.id, shownName(student, book)]));
   const nameOf = (student: string): string => names.get(student) ?? '';
   const similar = shownPairs(
     found.pairs.slice(0, MOST_PAIRS),
