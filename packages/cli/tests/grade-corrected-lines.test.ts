@@ -5,6 +5,8 @@ import { classWith, useGradedClass } from './changing-roster.ts';
 
 useGradedClass();
 
+const WORKSHEET = 'Identifier,Full name,Email address';
+
 test('an override follows a corrected ID number of Moodle', async () => {
   const { roster, grade, points } = await classWith('number', 'name,ID number,email');
   roster('Ada Lovelace,500001,ada@u.example');
@@ -15,7 +17,7 @@ test('an override follows a corrected ID number of Moodle', async () => {
 });
 
 test("an override follows a new email in Moodle's worksheet, by the participant's number", async () => {
-  const { roster, grade, points } = await classWith('email', 'Identifier,Full name,Email address');
+  const { roster, grade, points } = await classWith('email', WORKSHEET);
   roster('Participant 101,Wei Chen,w@u.example', 'Participant 102,Wei Chen,y@u.example');
   await grade('override', 'w@u.example', '1', '--why', 'oral exam');
   roster('Participant 101,Wei Chen,wei@u.example', 'Participant 102,Wei Chen,y@u.example');
@@ -54,13 +56,33 @@ test('the page of the class says which decisions have no effect', async () => {
   expect(page).toContain('Decision 3 has no effect: it was about Wei Chen as wei');
 });
 
-test("a participant's number does not outweigh an email that has stayed", async () => {
-  const { roster, grade, points } = await classWith('anew', 'Identifier,Full name,Email address');
+test.each([
+  ['swap their emails', ['101,Wei Chen,y@u.example', '102,Wei Chen,w@u.example']],
+  ['become one, with the email of the other', ['102,Wei Chen,w@u.example']],
+  ['become one, with the number of the other', ['101,Wei Chen,y@u.example']],
+])('an override waits if two namesakes of a worksheet %s', async (title, lines) => {
+  const { roster, grade, points } = await classWith(title, WORKSHEET);
   roster('Participant 101,Wei Chen,w@u.example', 'Participant 102,Wei Chen,y@u.example');
   await grade('override', 'w@u.example', '1', '--why', 'oral exam');
-  roster('Participant 102,Wei Chen,w@u.example', 'Participant 101,Wei Chen,y@u.example');
+  roster(...lines.map((line) => `Participant ${line}`));
+  expect(await grade('report')).toContain('Decision 1 has no effect');
+  expect(Object.values(points())).not.toContain(1);
+});
+
+test('an override follows a new surname and email, by the number of the participant', async () => {
+  const { roster, grade, points } = await classWith('married', WORKSHEET);
+  roster('Participant 101,Grace Hopper,hopper@u.example');
+  await grade('override', 'hopper@u.example', '1', '--why', 'oral exam');
+  roster('Participant 101,Grace Murray,murray@u.example');
   await grade('report');
-  expect(points()).toEqual({ 'w@u.example': 1, 'y@u.example': 0 });
+  expect(points()).toEqual({ 'murray@u.example': 1 });
+});
+
+test('forget asks which of two namesakes is meant', async () => {
+  const { roster, grade } = await classWith('which', 'student,name,github');
+  roster('s1,Wei Chen,alice', 's2,Wei Chen,bob');
+  await grade('report');
+  expect(await grade('forget', 'Wei Chen', '--yes')).toContain('does not identify one student');
 });
 
 test('a pair of similar submissions tells namesakes apart', async () => {
@@ -68,4 +90,13 @@ test('a pair of similar submissions tells namesakes apart', async () => {
   roster('s1,Wei Chen,alice', 's2,Wei Chen,bob');
   await grade('report');
   expect(read('reports/class.html')).toMatch(/<summary>.*?<bdi>Wei Chen \(s2\)<\/bdi>/s);
+});
+
+test('forget refuses while a file with the name of its student waits', async () => {
+  const { roster, grade } = await classWith('waiting', 'student,name,email');
+  roster('alice,Ada Lovelace,a@u.example');
+  await grade('report');
+  roster('alice,Jim Gray,j@u.example', 's2,alice,x@u.example');
+  expect(await grade('report')).toMatch(/alice.* waits/);
+  expect(await grade('forget', 's2', '--yes')).toContain('The hand-in alice waits');
 });

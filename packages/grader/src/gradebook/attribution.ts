@@ -220,3 +220,8 @@ export function studentsNamed(
   const isGroup = keyOf(members[0]?.group ?? '') === keyOf(name);
   return isGroup ? members : own;
 }
+
+/** Whether several students of the roster have this name. */
+export function isSharedName(name: string, roster: readonly Student[]): boolean {
+  return new StudentIndex(roster.map((student) => [alone(student)])).byName(name).length > 1;
+}

@@ -4,6 +4,7 @@ import type { Student } from './roster.ts';
 import {
   hasOtherEmail,
   hasOtherNumbers,
+  isSamePerson,
   keepsIdentifier,
   nameOf,
   PersonIndex,
@@ -64,7 +65,13 @@ export function idChangeSearch(
         keyOf(line.id) === keyOf(holder.id) &&
         hasOtherNumbers(line, holder) &&
         (hasOtherRow || !isRenumbered);
-      return hasMoved || isNewcomer ? { holder, namesakes } : undefined;
+      const isCrossed = crossesParticipants(
+        line,
+        holder,
+        alike,
+        seenByName.get(nameOf(line)) ?? [],
+      );
+      return hasMoved || isNewcomer || isCrossed ? { holder, namesakes } : undefined;
     }
     // The line's name is on another row now, or the holder's name was on another row before.
     const hasMovedName = isKept
@@ -75,6 +82,29 @@ export function idChangeSearch(
       ? { holder, namesakes }
       : undefined;
   };
+}
+
+/**
+ * Whether a line shares its id with one namesake, and its number in Moodle's worksheet with another.
+ *
+ * @param others today's other students of that name
+ * @param earlier the earlier lines of that name
+ */
+function crossesParticipants(
+  line: Student,
+  holder: Student,
+  others: readonly Student[],
+  earlier: readonly Student[],
+): boolean {
+  const [was, now] = [line.moodleParticipant, holder.moodleParticipant];
+  if (was === undefined || now === undefined || keepsIdentifier(line, holder)) return false;
+  const hasOwnId = ({ id }: Student): boolean => keyOf(id) === keyOf(holder.id);
+  if (was === now)
+    return !hasOwnId(line) && earlier.some((one) => hasOwnId(one) && one.moodleParticipant !== now);
+  return (
+    others.some(({ moodleParticipant }) => moodleParticipant === was) ||
+    earlier.some((one) => !hasOwnId(one) && one.moodleParticipant === now)
+  );
 }
 
 /** Whether a student with a new email may have changed their name so. A university does not hand out its numbers again. */
@@ -94,7 +124,16 @@ export function studentsOfLineSearch(
   seen: readonly Student[],
 ): (line: Student) => readonly Student[] {
   const [listed, hasTaken] = [new PersonIndex(roster), takenIdTest(roster, seen)];
-  return (line) => listed.linesOf(line).filter((one) => !hasTaken(one, line));
+  const earlier = new PersonIndex(seen);
+  // A participant's number alone does not lead to a student who has had another one.
+  const hadOtherNumber = (student: Student): boolean =>
+    earlier
+      .linesOf(student)
+      .some(({ moodleParticipant: number }) => number && number !== student.moodleParticipant);
+  return (line) =>
+    listed
+      .linesOf(line)
+      .filter((one) => !hasTaken(one, line) && (isSamePerson(line, one) || !hadOtherNumber(one)));
 }
 
 /** If id, email and numbers stay together, only the names were mixed up. That is a doubt about decisions, which people make by name. */

@@ -4,6 +4,7 @@ import type { HandIn } from '../class/records.ts';
 import { contradictions, NAMESAKES } from './contradictions.ts';
 import { formerNamesakes } from './former-lines.ts';
 import { linesOfStudentSearch, reusedIdDoubts } from './id-change.ts';
+import { participantDoubts } from './participant-numbers.ts';
 import type { Student } from './roster.ts';
 import { alone, keyOf, StudentIndex, withoutZeros } from './student-index.ts';
 
@@ -19,7 +20,7 @@ export function matchDoubts(
   const checks = (['canvasId', 'moodleParticipant'] as const).map((column) =>
     otherNumber(column, handIns, roster),
   );
-  checks.push(otherUsername(handIns, roster, seen));
+  checks.push(otherUsername(handIns, roster, seen), participantDoubts(roster, seen));
   const hasBrightspaceNamesake = namesakesBy('brightspaceId', handIns);
   const hasFormerNamesake = formerNamesakeOf(roster, seen);
   const names = new Set(handIns.map(({ student }) => student));

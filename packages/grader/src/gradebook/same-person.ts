@@ -84,24 +84,19 @@ export class PersonIndex {
   add(line: Student): void {
     for (const name of new Set(identifiersOf(line)))
       this.#byIdentifier.set(name, [...(this.#byIdentifier.get(name) ?? []), line]);
-    const participant = participantKeyOf(line);
-    if (participant === undefined) return;
-    this.#byParticipant.set(participant, [...(this.#byParticipant.get(participant) ?? []), line]);
+    const { moodleParticipant: number } = line;
+    if (number === undefined) return;
+    this.#byParticipant.set(number, [...(this.#byParticipant.get(number) ?? []), line]);
   }
 
   linesOf(person: Student): readonly Student[] {
     const alike = identifiersOf(person).flatMap((name) => this.#byIdentifier.get(name) ?? []);
     const same = [...new Set(alike)].filter((line) => isSamePerson(line, person));
-    return same.length > 0 ? same : (this.#byParticipant.get(participantKeyOf(person) ?? '') ?? []);
+    if (same.length > 0) return same;
+    // A Moodle site gives each pair of a user and an assignment a number of its own. But another site counts anew.
+    const numbered = this.#byParticipant.get(person.moodleParticipant ?? '') ?? [];
+    return numbered.filter((line) => sharesName(line, person));
   }
-}
-
-/**
- * A Moodle site gives each pair of a user and an assignment a number of its own. Another site counts anew, so the number counts
- * only with the name, and only if nothing else finds the person.
- */
-function participantKeyOf(line: Student): string | undefined {
-  return line.moodleParticipant && `${line.moodleParticipant} ${nameOf(line)}`;
 }
 
 function identifiersOf({ id, email, login, sisId, canvasId, moodleId, github }: Student): string[] {

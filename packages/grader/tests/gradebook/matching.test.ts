@@ -338,3 +338,27 @@ it('whose.csv suggests a student whom the roster lists with the last name first'
   writeWhose(join(dir, 'whose.csv'), made, []);
   expect(readFileSync(join(dir, 'whose.csv'), 'utf8')).toContain(',,ll,');
 });
+
+describe("a hand-in of Moodle waits if its participant's number has gone to another student", () => {
+  const line = (id: string, name: string, moodleParticipant: string) => ({
+    id,
+    name,
+    moodleParticipant,
+  });
+  const reasonFor = (name: string, roster: readonly Student[], seen: readonly Student[] = []) =>
+    attribute([handIn(`${name}_2`, { who: { name, moodleParticipant: '2' } })], roster, seen)
+      .unclaimed[0]?.why;
+
+  it('whose classmate has the name of the hand-in', () => {
+    const roster = [line('ada', 'Ada Lovelace', '2'), line('jim', 'Jim Gray', '3')];
+    expect(reasonFor('Jim Gray', roster)).toBe(
+      'its number on Moodle is that of ada, and its name that of jim',
+    );
+    expect(reasonFor('Ada King', roster)).toBeUndefined();
+  });
+
+  it.each(['Jan Meyer', 'Ada Lovelace'])('while an earlier worksheet had it for %s', (name) => {
+    const seen = [line('a', name, '2'), line('b', 'Jan Meyer', '3')];
+    expect(reasonFor(name, [line('b', 'Jan Meyer', '2')], seen)).toMatch(/was that of a|has left/);
+  });
+});

@@ -28,8 +28,8 @@ interface Dispute {
   readonly name: string;
   /** The ids of the other students; with their names if an id is in dispute. */
   readonly ids: readonly string[];
-  /** A file that fits a namesake, or another holder of an id, would count for that student after the deletion. That of a former partner would be lost. */
-  readonly kind: 'namesakes' | 'holders' | 'partners';
+  /** A file that fits a namesake, or another holder of an id, would count for that student after the deletion. That of a former partner would be lost, and one that waits would stay. */
+  readonly kind: 'namesakes' | 'holders' | 'partners' | 'waiting';
 }
 
 /** @throws {InputError} for the name of a group */
@@ -41,12 +41,14 @@ export async function planFor(
   answers: readonly Whose[] = [],
   keep: readonly string[] = [],
 ): Promise<Plan> {
-  const { claimsTo, classWithStudent, forgetPlan, seenInClass, seenStudents, studentsNamed } =
+  const { classWithStudent, forgetPlan, isSharedName, seenInClass, seenStudents, studentsNamed } =
     await import('@netsplit/grader');
   const stored = withNamedStudents(await store.handIns(round), round, answers);
   const seen = await seenInClass(store, round);
   const { name, handIns, roster, wasListed } = classWithStudent(student, stored, listed, seen);
   const isKnown = studentsNamed(name, handIns, roster).length > 0;
+  // The search refuses a name of several students, and offers their ids.
+  if (!isKnown && isSharedName(name, listed ?? [])) await studentNamed(name, round, stored, listed);
   const id = isKnown ? (await studentNamed(name, round, handIns, roster)).id : name;
   const decisions = await store.decisions(round);
   const own = await seenStudents(store, round);
@@ -60,8 +62,32 @@ export async function planFor(
   const hasRecords = plan.handIns.length + plan.decisions.length > 0;
   const hasData = hasRecords || isRemembered || isMentioned;
   const self = roster?.find((one) => one.id === plan.student);
-  const disputed = self && listed && disputeOver(plan, stored, claimsTo(self, listed, own));
+  const disputed = self && listed && (await disputeOf(self, plan, stored, listed, own));
   return { ...plan, wasListed, isRemembered, hasData, disputed };
+}
+
+async function disputeOf(
+  self: Student,
+  plan: ForgetPlan,
+  stored: readonly HandIn[],
+  listed: readonly Student[],
+  seen: readonly Student[],
+): Promise<Dispute | undefined> {
+  const { attribute, claimsTo, studentsNamed } = await import('@netsplit/grader');
+  const claims = claimsTo(self, listed, seen);
+  if (!listed.includes(self)) return disputeOver(plan, stored, claims);
+  const waiting = attribute(stored, listed, seen)
+    .unclaimed.filter(({ isDecided }) => !isDecided)
+    .map(({ handIn }) => handIn);
+  // An earlier worksheet may have told two students of the roster apart.
+  const namesakesOf = (one: HandIn) => (waiting.includes(one) ? claims.namesakesOf(one) : []);
+  const own = waiting.find(
+    ({ who, student }) => studentsNamed(who?.name ?? student, [], [self]).length > 0,
+  );
+  return (
+    disputeOver(plan, stored, { ...claims, namesakesOf }) ??
+    (own && { name: own.student, ids: [], kind: 'waiting' })
+  );
 }
 
 function disputeOver(

@@ -161,12 +161,14 @@ async function forgetOne(
   const isListed = listed?.some(({ id }) => id === whose) === true;
   if (plan.disputed !== undefined) {
     const { name, ids, kind } = plan.disputed;
+    const ofOthers = `may also be the work of ${ids.join(' or ')}, who`;
     const why = {
-      namesakes: 'has the same name',
-      holders: 'has had that id, too',
-      partners: `was in a group with ${whose}`,
+      namesakes: `${ofOthers} has the same name`,
+      holders: `${ofOthers} has had that id, too`,
+      partners: `${ofOthers} was in a group with ${whose}`,
+      waiting: `waits for its student, and has the name of ${whose}`,
     }[kind];
-    const doubt = `The hand-in ${name} may also be the work of ${ids.join(' or ')}, who ${why}.`;
+    const doubt = `The hand-in ${name} ${why}.`;
     // A roster that has both students says that they are no group any more.
     if (kind === 'partners' && isListed) warn(`${doubt} To keep it, put that group back first.`);
     else
