@@ -5,6 +5,27 @@ import { type Edit, failuresWith, findingWith, testsOf } from './edited-referenc
 
 const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...edits: Edit[]])[] = [
   [
+    'a certificate without an output',
+    'B1',
+    /did not output a change.*output\('changed', …\).*no entry before/,
+    [
+      'replica.ts',
+      'if (before?.time !== stamp.time ||',
+      "if (before === undefined ? entry.kind === 'item' : before.time !== stamp.time ||",
+    ],
+  ],
+  [
+    'a stamp that ignores a certificate',
+    'B1',
+    /a second version.*A death certificate is such an entry/,
+    ['version.ts', 'held?.stamp.time ?? 0', 'held?.activatedMs === null ? held.stamp.time : -1'],
+    [
+      'replica.ts',
+      "this.keep({ kind: 'item'",
+      'if (stamp.time > (this.versionOf(key)?.stamp.time ?? -1)) $&',
+    ],
+  ],
+  [
     'digests to all peers',
     'C8',
     /which is not its neighbour/,
@@ -1015,7 +1036,12 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
     'a write that loses against a stamp ahead of the clock',
     'B33',
     /is not greater, so that change is lost.*from another site, too/,
-    ['version.ts', 'held?.stamp.time ?? 0', 'held?.stamp.site === site ? held.stamp.time : 0'],
+    ['version.ts', 'held?.stamp.time ?? 0', 'held?.stamp.site === site ? held.stamp.time : -1'],
+    [
+      'replica.ts',
+      "this.keep({ kind: 'item'",
+      'if (stamp.time > (this.versionOf(key)?.stamp.time ?? -1)) $&',
+    ],
     [
       'replica.ts',
       'const { key, stamp } = entry;',

@@ -98,7 +98,7 @@ async function changeOtherKeys(cluster: Replicas): Promise<void> {
     lastChange(cluster, 's1', 'salt')?.data.value === null,
     's1 was asked to delete "salt", of which it has no item, and did not output a change',
     deleted,
-    'Another site may have the item. So a deletion always makes a death certificate.',
+    "Another site may have the item. So a deletion always makes a death certificate. That is a change: call output('changed', …) with the value null, also if the key had no entry before.",
   );
 }
 

@@ -86,7 +86,7 @@ const writtenBySomebody = invariant<AntiEntropy>(
   },
   {
     advice:
-      'Each write and each deletion makes an entry with a stamp of its own, greater than that of what it replaces: also if the value stays the same, or there is no item to delete. Never change the stamp of an entry that exists, not even when a certificate awakens.',
+      'Each write and each deletion makes an entry with a stamp of its own, also if the value stays the same, or there is no item to delete. The stamp is greater than that of the entry that it replaces. A death certificate is such an entry, too. Never change the stamp of an entry that exists, not even when a certificate awakens.',
   },
 );
 
