@@ -5,6 +5,26 @@ import { type Edit, failuresWith, findingWith, testsOf } from './edited-referenc
 
 const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...edits: Edit[]])[] = [
   [
+    'a leaver that sends no hints',
+    'G2',
+    /stood in for n1.*also after a leave/,
+    [
+      'member.ts',
+      'if (this.membersNow().includes(keeper)) this.store(keeper, key, versions, HINT);',
+      'if (!this.isMember() && this.membersNow().includes(keeper)) continue; $&',
+    ],
+  ],
+  [
+    'a comparison in which only the owner gives',
+    'G4',
+    /n1 keeps nothing of it.*not only its owner/,
+    [
+      'member.ts',
+      '// A key may be `constructor`, which',
+      'if (preferences.listFor(key, 1)[0] !== this.id) continue;\n$&',
+    ],
+  ],
+  [
     'a hint that is not confirmed',
     'G1',
     /got "one" from .* and sent nothing back/,

@@ -20,7 +20,7 @@ import {
 } from '../store.ts';
 
 const KEEP_THE_HINT =
-  'A hint may be the only copy of a write. Keep it and send it again until its keeper confirms, however long that takes.';
+  'A hint may be the only copy of a write. Keep it and send it again until its keeper confirms, however long that takes. Do so also after a leave, when this.isMember() is false.';
 
 /** A hint is the only copy of a write. In the second run, its holder wants to leave. */
 export async function holdHintsForLong(subject: Subject<ConsistentHashing>): Promise<void> {
