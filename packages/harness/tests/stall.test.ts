@@ -139,7 +139,9 @@ describe('a stall', () => {
         await cluster.runUntil(() => first.answered, { withinMs: 1000, what: 'it is added' });
       },
     );
-    expect(conclusion).toMatch(/cancelled the timer for it at #\d+, when it had the answer to r2$/);
+    expect(conclusion).toMatch(
+      /cancelled its timer 'retry' at #\d+, when it had the answer to r2$/,
+    );
     expect(advice).toContain('give each request a name of its own');
   });
 
@@ -162,7 +164,7 @@ describe('a stall', () => {
       },
     );
     expect(conclusion).toMatch(
-      /^c1 cancelled the timer for r1 at #\d+, when it had the answer to r2$/,
+      /^s1's total to c1 was lost, and c1 cancelled the timer for r1 at #\d+, when it had the answer to r2$/,
     );
   });
 

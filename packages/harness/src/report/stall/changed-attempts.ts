@@ -13,14 +13,29 @@ const OFTEN = 5;
 /** Each request takes a pass over a long run, so only the oldest ones are examined. */
 const MOST_REQUESTS = 10;
 
-/** Explains a stall by the way in which the asked node tries again. Undefined if its attempts are all the same. */
-export function changedAttempts(asked: Asked, trace: Trace): Stall | undefined {
+/** Explains a stall by a node that does not wait for the replies to its attempts. */
+export function givenUpEarly(asked: Asked, trace: Trace): Stall | undefined {
+  return impatient(asked, changedAttempts(asked, trace), trace);
+}
+
+/** Whether a node may have given up early, in a run that lacks the fields to show it. */
+export function mayHaveGivenUpEarly(asked: Asked, trace: Trace): boolean {
+  if (hasStates(asked, trace)) return false;
+  return overtaken(asked, changedAttempts(asked, trace), trace, Infinity).length === OFTEN;
+}
+
+/** Explains a stall by a node that never sends a lost message again unchanged. */
+export function renumberedAttempts(asked: Asked, trace: Trace): Stall | undefined {
+  return renumbered(asked, changedAttempts(asked, trace), trace);
+}
+
+/** The attempts at a request. None if there are few, or if the last ones repeat a message. */
+function changedAttempts(asked: Asked, trace: Trace): readonly TraceEvent[] {
   const attempts = attemptsAt(asked, trace);
   const last = attempts.slice(-OFTEN - 2);
   const messages = last.map(firstMessageOf);
   const areAllNew = messages.every((one, at) => at === 0 || !isSame(one, messages[at - 1]));
-  if (last.length < OFTEN + 2 || !areAllNew) return undefined;
-  return impatient(asked, attempts, trace) ?? renumbered(asked, attempts, trace);
+  return last.length < OFTEN + 2 || !areAllNew ? [] : attempts;
 }
 
 /** Explains a run that has reached its limit of events by the attempts at a request that is still open. */
@@ -31,7 +46,7 @@ export function endlessAttempts(trace: Trace): Stall | undefined {
     for (const effect of event.effects) if (effect.do === 'respond') open.delete(effect.id);
   }
   for (const asked of open.values().take(MOST_REQUESTS)) {
-    const stall = changedAttempts(asked, trace);
+    const stall = givenUpEarly(asked, trace) ?? renumberedAttempts(asked, trace);
     if (stall !== undefined) return stall;
   }
   return undefined;
@@ -53,19 +68,31 @@ function firstMessageOf({ effects }: TraceEvent): unknown {
   return effects.find((effect) => effect.do === 'send')?.message;
 }
 
-/** The attempts whose last reply came after the next attempt, and had no effect. */
-function overtaken(asked: Asked, attempts: readonly TraceEvent[], trace: Trace) {
+/**
+ * Those of the latest attempts whose last reply came after the next attempt, and had no effect.
+ *
+ * @param until the number of the last event that counts
+ */
+function overtaken(asked: Asked, all: readonly TraceEvent[], trace: Trace, until: number) {
+  const attempts = all.filter(({ n }) => n <= until);
   const lastReplies = new Map<number, Delivery>();
   /** Event → the attempt that it follows from, by messages alone. */
   const origins = new Map(attempts.map(({ n }) => [n, n]));
   for (const event of trace.events) {
+    if (event.n > until) break;
     const origin = event.kind === 'message' ? origins.get(event.cause[0]) : undefined;
     if (event.kind !== 'message' || origin === undefined) continue;
     origins.set(event.n, origin);
     if (event.node === asked.node) lastReplies.set(origin, event);
   }
-  return attempts.slice(0, OFTEN).flatMap((attempt, at) => {
-    const [next, reply] = [attempts[at + 1], lastReplies.get(attempt.n)];
+  // The replies to the last attempts are still under way: to two of them, or to many if the timer is very short.
+  const replied = attempts.findLastIndex(({ n }) => lastReplies.has(n));
+  const latestReply = lastReplies.get(attempts[replied]?.n ?? 0);
+  const stillCome = (latestReply?.n ?? 0) > (attempts.at(-OFTEN)?.n ?? 0);
+  const end = Math.min(attempts.length - 2, stillCome ? replied + 1 : Infinity);
+  const begin = Math.max(0, end - OFTEN);
+  return attempts.slice(begin, begin + OFTEN).flatMap((attempt, at) => {
+    const [next, reply] = [attempts[begin + at + 1], lastReplies.get(attempt.n)];
     if (next?.kind !== 'timer' || reply === undefined || reply.n < next.n) return [];
     return hadNoEffect(reply) ? [{ attempt, next, reply }] : [];
   });
@@ -73,11 +100,11 @@ function overtaken(asked: Asked, attempts: readonly TraceEvent[], trace: Trace) 
 
 /** The node begins anew before the last replies to each attempt have come, and then ignores them. */
 function impatient(asked: Asked, attempts: readonly TraceEvent[], trace: Trace): Stall | undefined {
-  const lateAmong = (some: readonly TraceEvent[]) =>
-    overtaken(asked, some.slice(-OFTEN - 2), trace);
-  if (lateAmong(attempts).length < OFTEN) return undefined;
+  if (attempts.length === 0) return undefined;
+  if (overtaken(asked, attempts, trace, Infinity).length < OFTEN) return undefined;
   // In a long run, only the early attempts can show that the replies change no field.
-  const late = lateAmong(attempts.filter((attempt) => hasStates(attempt, trace)));
+  const recorded = trace.events.findLast((event) => hasStates(event, trace))?.n ?? 0;
+  const late = overtaken(asked, attempts, trace, recorded);
   const shown = late.filter(({ reply }) => didNothing(reply, trace))[OFTEN - 1];
   if (shown === undefined) return undefined;
   const { attempt, next, reply } = shown;
@@ -85,7 +112,7 @@ function impatient(asked: Asked, attempts: readonly TraceEvent[], trace: Trace):
   return {
     at: next,
     events: [asked, attempt, reply],
-    conclusion: `${asked.node} begins a new attempt every time before the last one has ended. At #${next.n} it gave up after ${msTo(next)} ms. ${nameOf(reply.message)} from ${reply.from} came after that (#${reply.n}), and ${asked.node} did nothing with it`,
+    conclusion: `${asked.node} begins a new attempt every time before the last one has ended. At #${next.n} it gave up after ${msTo(next)} ms, when its timer '${next.timer}' fired. ${nameOf(reply.message)} from ${reply.from} came after that (#${reply.n}), and ${asked.node} did nothing with it`,
     advice: `Let ${asked.node} wait longer than a whole attempt takes: ${msTo(reply)} ms here, and more if another round trip follows. If the attempts only repeat one question, a reply to any of them counts. A reply to an earlier ballot or term does not.`,
   };
 }

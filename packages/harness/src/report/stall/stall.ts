@@ -1,4 +1,5 @@
 import type { NodeId, RequestId, Trace, TraceEvent } from '@netsplit/simulator';
+import { mayHaveGivenUpEarly } from './changed-attempts.ts';
 import { didNothing } from '../events/did-nothing.ts';
 import type { Asked } from '../events/heartbeats.ts';
 import { leftOver } from './left-over.ts';
@@ -38,11 +39,26 @@ export function stallOf(
   return (
     neverBegun(trace) ??
     (unanswered.length > 0 ? undefined : withoutTimer(timers, trace)) ??
-    standstillOf(goal, trace, { asked }) ??
+    standstillUnlessHasty(goal, asked, trace) ??
     silentSince(trace, { timers, withinMs }) ??
     (stuck ? leftOver(trace) : asked[0] && sameReplies(asked[0], trace)) ??
     overdueTimer(trace, { timers, withinMs })
   );
+}
+
+/**
+ * A timer that is too short looks like a standstill, and only the fields tell the two apart. A long run whose story has no
+ * advice is told again with its early fields.
+ */
+function standstillUnlessHasty(
+  goal: string,
+  asked: readonly Asked[],
+  trace: Trace,
+): Stall | undefined {
+  const stall = standstillOf(goal, trace, { asked });
+  const [oldest] = asked;
+  if (stall === undefined || oldest === undefined) return stall;
+  return mayHaveGivenUpEarly(oldest, trace) ? { ...stall, advice: undefined } : stall;
 }
 
 /** The events of the requests that a stalled test waits for, the oldest first. A node that is down owes no answer. */

@@ -1,5 +1,5 @@
 import { nameOf, type NodeId, type Trace, type TraceEvent } from '@netsplit/simulator';
-import { changedAttempts } from './changed-attempts.ts';
+import { givenUpEarly, renumberedAttempts } from './changed-attempts.ts';
 import { didNothing } from '../events/did-nothing.ts';
 import { droppedId } from './dropped-id.ts';
 import { followersOf } from '../events/followers.ts';
@@ -11,6 +11,7 @@ import type { NodeTimers } from '../events/open-timers.ts';
 import { overwrittenId } from './overwritten-id.ts';
 import { postponedTimer } from './postponed-timer.ts';
 import { afterRestart } from './restarted.ts';
+import { retryTimersOf, timersSetIn } from './retry-timers.ts';
 import { hasSent, messagesOf } from '../events/sent.ts';
 import type { Stall } from './stall-explanation.ts';
 import { holds, isSame } from '../words/values.ts';
@@ -65,9 +66,10 @@ export function whyUnanswered(
   return (
     postponedTimer(asked, own) ??
     withoutOwnTimer(asked, own, trace) ??
+    givenUpEarly(asked, trace) ??
     ignored(asked, trace) ??
     toTheDead(asked, trace) ??
-    changedAttempts(asked, trace) ??
+    renumberedAttempts(asked, trace) ??
     unheard(asked, own, trace) ??
     (hasNoTimer
       ? (lostReply(asked, own, trace) ?? lastWord(asked, own, trace))
@@ -91,25 +93,46 @@ function placeOf({ event }: Loss): string {
   return event.kind === 'drop' ? ` (#${event.n})` : '';
 }
 
+interface TimerEnd {
+  readonly end?: TraceEvent;
+  readonly said: string;
+  readonly advice: string;
+}
+
+const SET_A_TIMER =
+  'set a timer whenever it sends, and send again in onTimer until the answer is there.';
+
 /** Why no timer sends a request again: none was set, it was cancelled, or it fired for the last time. */
-function retryTimerOf(
-  asked: Asked,
-  own: readonly TraceEvent[],
-  trace: Trace,
-): { readonly end?: TraceEvent; readonly said: string; readonly advice: string } {
+function retryTimerOf(asked: Asked, own: readonly TraceEvent[], trace: Trace): TimerEnd {
   const { node } = asked;
-  const names = timersSetIn(asked);
-  const end = own.findLast(
-    (event) =>
-      (event.kind === 'timer' && names.includes(event.timer)) ||
-      event.effects.some((effect) => effect.do === 'cancel' && names.includes(effect.name)),
-  );
+  const { names, areKnown } = retryTimersOf(asked, trace);
+  const endedIn = (event: TraceEvent): string | undefined =>
+    names.find(
+      (name) =>
+        (event.kind === 'timer' && event.timer === name) ||
+        event.effects.some((effect) => effect.do === 'cancel' && effect.name === name),
+    );
+  const end = own.findLast((event) => endedIn(event) !== undefined);
   if (end === undefined) {
-    return {
-      said: 'has no timer that would send it again',
-      advice: `Let ${node} set a timer whenever it sends, and send again in onTimer until the answer is there.`,
-    };
+    return { said: 'has no timer that would send it again', advice: `Let ${node} ${SET_A_TIMER}` };
   }
+  const found = timerEndAt(end, asked, { own, trace });
+  if (areKnown) return found;
+  const name = endedIn(end);
+  return {
+    end,
+    said: found.said.replace('the timer for it', () => `its timer '${name}'`),
+    advice: `${found.advice} If '${name}' is not meant for retries, the retry timer is missing: let ${node} ${SET_A_TIMER}`,
+  };
+}
+
+/** Tells how a timer of a request ended in an event. */
+function timerEndAt(
+  end: TraceEvent,
+  asked: Asked,
+  { own, trace }: { readonly own: readonly TraceEvent[]; readonly trace: Trace },
+): TimerEnd {
+  const { node } = asked;
   if (end === asked) {
     return {
       end,
@@ -176,6 +199,9 @@ function lastingLossOf(event: TraceEvent, trace: Trace): Loss | undefined {
   return hasArrived ? undefined : lost;
 }
 
+const ONE_NAME =
+  'A timer replaces the one of the same name. Give each request a name of its own, or leave a running timer alone and send all open requests again when it fires.';
+
 /** Explains a stall in which a later request took the timer that should have sent this one again. */
 function withoutOwnTimer(
   asked: Asked,
@@ -198,32 +224,47 @@ function withoutOwnTimer(
     (holds(message, request) && !ofEquals.some((other) => isSame(other, message)));
   const attempts = own.filter((event) => messagesOf(event).some(isAttempt));
   if (lost === undefined || attempts.length !== 1 || attempts[0] !== asked) return undefined;
-  const names = timersSetIn(asked);
+  const { names, areKnown } = retryTimersOf(asked, trace);
   for (const other of own) {
     if (other.kind !== 'request' || other === asked) continue;
     const name = timersSetIn(other).find((timer) => names.includes(timer));
     if (name === undefined) continue;
+    if (!areKnown) {
+      const sender = lost.to === node ? (arrival?.node ?? node) : node;
+      return {
+        at: lost.event,
+        events: [asked, other],
+        conclusion: `${sender}'s ${nameOf(lost.message)} to ${lost.to} was lost${placeOf(lost)}, and ${node} sent ${requestIn(asked, trace)} only once`,
+        advice: `Perhaps the retry timer is missing: let ${node} ${SET_A_TIMER} If '${name}' is meant for retries, look at #${other.n}, where ${node} set it anew for ${requestIn(other, trace)}. ${ONE_NAME}`,
+      };
+    }
     return {
       at: other,
       events: [asked, lost.event],
       conclusion: `${node} sent ${requestIn(asked, trace)} only once: at #${other.n}, it set its timer ${name} anew for ${requestIn(other, trace)}`,
-      advice:
-        'A timer replaces the one of the same name. Give each request a name of its own, or leave a running timer alone and send all open requests again when it fires.',
+      advice: ONE_NAME,
     };
   }
   return undefined;
 }
 
-function timersSetIn({ effects }: TraceEvent): readonly string[] {
-  return effects.flatMap((effect) => (effect.do === 'timer' ? [effect.name] : []));
-}
-
 /** Explains a stall in which the reply was lost, and the node that waits for it does not ask again. */
 function lostReply(asked: Asked, own: readonly TraceEvent[], trace: Trace): Stall | undefined {
   const { node } = asked;
-  const last = trace.events.findLast(
-    (event) => event.kind === 'message' && event.from === node && event.cause[0] >= asked.n,
+  const arrivals = trace.events
+    .filter((event) => event.kind === 'message')
+    .filter((event) => event.from === node && event.cause[0] >= asked.n);
+  // The node's last message may be about a later request, so look at the messages of this request first.
+  const ofRequest = arrivals.findLast(
+    ({ cause, message }) =>
+      cause[0] === asked.n || holds(message, asked.id) || holds(message, asked.request),
   );
+  // A later request may ask for the same, so only a message that followed from this one counts.
+  const isOwnLoss =
+    ofRequest !== undefined &&
+    lastingLossOf(ofRequest, trace)?.to === node &&
+    followersOf(asked, trace).has(ofRequest.n);
+  const last = isOwnLoss ? ofRequest : arrivals.at(-1);
   const lost = last && lossOf(last, trace);
   if (last === undefined || lost?.to !== node) return undefined;
   const { end, said, advice } = retryTimerOf(asked, own, trace);
@@ -292,10 +333,22 @@ function lastWord(asked: Asked, own: readonly TraceEvent[], trace: Trace): Stall
     const conclusion = `${asked.node} ${said.replace('for it', `for ${requestIn(asked, trace)}`)}`;
     return { at: end, events: [asked], conclusion, advice };
   }
+  const heard = `the last that ${asked.node} heard was ${nameOf(last.message)} from ${last.from} (#${last.n})`;
+  const open = `it has no timer, and ${requestIn(asked, trace)} is still open`;
+  const followers = followersOf(asked, trace);
+  const other = last.effects.find((effect) => effect.do === 'respond');
+  if (other !== undefined && !followers.has(last.n)) {
+    return {
+      at: own.findLast(({ kind, n }) => kind === 'message' && followers.has(n)) ?? asked,
+      events: [asked, last],
+      conclusion: `${heard}, and with that it answered ${requestIn(other, trace)}; ${open}`,
+      advice: `Follow the messages for ${requestIn(asked, trace)} from #${asked.n} on. Either ${asked.node} got all it needed and did not go on, or it still waits for a message.`,
+    };
+  }
   return {
     at: last,
     events: [asked, ...[trace.eventAt(last.cause[0])].filter((event) => event !== undefined)],
-    conclusion: `the last that ${asked.node} heard was ${nameOf(last.message)} from ${last.from} (#${last.n}); it has no timer, and ${requestIn(asked, trace)} is still open`,
+    conclusion: `${heard}; ${open}`,
     advice: `Either ${asked.node} had all it needed to go on at #${last.n}, or another node has not sent it a message that it waits for.`,
   };
 }
