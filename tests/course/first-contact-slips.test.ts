@@ -34,6 +34,36 @@ test.each<[string, string, RegExp, ...Change[]]>([
     [RETRY, 'this.fired = true; if (this.waiting.length > 0) this.ask(1);'],
   ],
   [
+    'A2',
+    'a missing retry timer beside a timer for something else',
+    /If 'idle' is not meant for retries, the retry timer is missing/,
+    named("'idle'"),
+    [RETRY, ''],
+  ],
+  [
+    'A1',
+    'a client that gives up before the reply can come',
+    /after 1 ms.*number 3 in place of number 1.*longer than ROUND_TRIP_MS.*keeps the number/,
+    ['2.5 * ROUND_TRIP_MS', '1'],
+    [
+      RETRY,
+      'const { id, request } = this.waiting.get(Number(timer)); this.waiting.delete(Number(timer)); this.onRequest(id, request);',
+    ],
+  ],
+  [
+    'A4',
+    'confirmations and replies that cause each other',
+    /each reply of s1 causes a message of c\d, and each message a reply(?!.*timer)/,
+    [
+      "if (reply.kind !== 'reply') return;",
+      "$& this.send(SERVER, { kind: 'ack', number: reply.number });",
+    ],
+    [
+      "if (ask.kind !== 'ask') return;",
+      "if (ask.kind !== 'ask') return this.send(client, { kind: 'reply', number: ask.number });",
+    ],
+  ],
+  [
     'A4',
     'one digit of a name',
     /r(\d\d) has no answer.*sent nothing when its timer '\1' fired.*all digits/,

@@ -4,6 +4,7 @@ import { ROUND_TRIP_MS, SERVER } from '../given.ts';
 import { bareResponse } from './causes/bare-response.ts';
 import { pauseOverflows } from './causes/computed-pauses.ts';
 import { smallestOfNone } from './causes/confirmations.ts';
+import { endlessExchange } from './causes/endless-exchange.ts';
 import { eachTimerRepeatsAll, retriesAtOnce } from './causes/floods.ts';
 import { namedTimerSendsNothing } from './causes/idle-timers.ts';
 import { LONGEST_PAUSE_MS, longFirstTimer } from './causes/long-timer.ts';
@@ -154,11 +155,14 @@ const anAnswerEndsTheRetries = labTest<FirstContact>({
     const fromServer = cluster.sent(({ node }) => node === SERVER);
     const fromClients = cluster.sent(({ node }) => node !== SERVER);
     const late = fromClients.filter(({ atMs }) => atMs > answeredAtMs + ROUND_TRIP_MS);
+    const hasEnded = late.every(({ atMs }) => atMs <= answeredAtMs + LONGEST_PAUSE_MS);
+    const endless = hasEnded ? undefined : endlessExchange(cluster);
     cluster.expect(
-      late.every(({ atMs }) => atMs <= answeredAtMs + LONGEST_PAUSE_MS),
+      hasEnded,
       `the clients sent ${late.length} more messages in the 5 seconds after all requests were answered: ` +
-        'an answer ends the retries of its request',
-      late[0],
+        (endless?.sentence ?? 'an answer ends the retries of its request'),
+      endless?.at ?? late[0],
+      endless?.advice,
     );
     const early = fromClients[2 * operations.length];
     cluster.expect(

@@ -29,7 +29,7 @@ function adviceOnName(name: string): string | undefined {
   if (/^\d+$/.test(name)) return undefined;
   if (/\d/.test(name))
     return `${SEND_AGAIN} Then check how it finds the request by the name: Number('${name}') is NaN, so it has to take the number out first.`;
-  return `${SEND_AGAIN} If it finds the request by the timer's name, the name needs the number: Number('${name}') is NaN. If it has a loop over the open requests, check that loop. A Map has a size and no length, its forEach gives the value first and the key second, and for…in finds nothing in it.`;
+  return `If '${name}' is not meant for retries, the retry timer is missing: set one whenever c1 sends a request. ${SEND_AGAIN} If '${name}' is the retry timer, and onTimer finds the request by its name, the name needs the number: Number('${name}') is NaN. If it has a loop over the open requests, check that loop. A Map has a size and no length, its forEach gives the value first and the key second, and for…in finds nothing in it.`;
 }
 
 /** Finds that c1 has an open request and no timer, and whether the timer of that request fired in vain. For a run with one client. */

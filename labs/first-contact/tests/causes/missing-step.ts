@@ -5,6 +5,7 @@ import type { NodeId } from '@netsplit/simulator';
 import type { FirstContact } from '../../contract.ts';
 import { ROUND_TRIP_MS, SERVER } from '../../given.ts';
 import type { Asked, Exchange, ExchangeAct } from '../exchange.ts';
+import { givesUpEarly } from './gives-up-early.ts';
 import { risingFields } from './message-fields.ts';
 
 type Cause = StallCause<FirstContact>;
@@ -48,6 +49,8 @@ export function whyUnanswered(cluster: Exchange, operation: Asked): Cause {
   const { id } = operation;
   const reply = arrivalWithout(cluster, 'c1', 'responded');
   if (reply !== undefined) {
+    const hasty = givesUpEarly(cluster, operation);
+    if (hasty !== undefined) return hasty;
     const sentence = `a reply of ${SERVER} came to c1, and c1 has not answered ${id}: respond(id, …)`;
     return { sentence, at: reply, advice: hasId(cluster, id) ? NO_RESPONSE : lostId(id) };
   }
