@@ -2,7 +2,7 @@
 
 import { cpSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { openClass } from '@netsplit/grader';
+import { GradingQueue, openClass } from '@netsplit/grader';
 import { expect, test } from 'vitest';
 import { typed } from './in-process.ts';
 import { LoneLab } from './lone-lab.ts';
@@ -131,4 +131,17 @@ test("a dry run names both partners of Gradescope's export, and follows its corr
   await grade('e1', '--tests', 'A1', '--seeds', '1');
   exported('e2', ['Ada', 'ada'], ['Bob', 'bob'], ['Cy', 'cy']);
   expect(await dryRun('e2')).not.toContain('has no student');
+});
+
+test('a dry run of --resume counts the solutions that are not graded yet', async () => {
+  const { lab, dryRun } = await aGradedClass();
+  expect(await dryRun('--resume', '--round', 'one')).not.toContain('Not graded yet');
+  const store = await openClass({ out: join(lab.dir, 'out') });
+  const [round] = await store.rounds();
+  const [{ submission }] = await store.handIns(round);
+  const queue = await GradingQueue.open(store);
+  await queue.askAgain(round, submission);
+  await queue.close();
+  await store.close();
+  expect(await dryRun('--resume', '--round', 'one')).toContain('Not graded yet: 1 solution.');
 });

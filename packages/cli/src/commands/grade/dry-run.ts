@@ -59,10 +59,10 @@ export async function dryRun(
   const earlier = (kept?.handIns ?? []).map((one) => ({ ...one, ...changes.get(one) }));
   const all = [...earlier, ...withNamedStudents(handIns, { round: wanted }, planned.answers)];
   const matched = attribute(all, roster, kept?.seen);
-  const unclaimed = new Map(matched.unclaimed.map(({ handIn, why }) => [placeOf(handIn), why]));
+  const unclaimed = new Map(matched.unclaimed.map(({ handIn, why }) => [keyOfHandIn(handIn), why]));
   const owners = new Map(
     matched.parties.flatMap(({ members, handIns: theirs }) =>
-      theirs.map((one) => [placeOf(one), members.map(({ name }) => name).join(', ')] as const),
+      theirs.map((one) => [keyOfHandIn(one), members.map(({ name }) => name).join(', ')] as const),
     ),
   );
   const { dim, yellow } = terminal.colours;
@@ -72,8 +72,8 @@ export async function dryRun(
   };
   for (const one of found) {
     const { student, path, submission, problem } = one;
-    const why = unclaimed.get(placeOf(one));
-    const name = owners.get(placeOf(one)) ?? student;
+    const why = unclaimed.get(keyOfHandIn(one));
+    const name = owners.get(keyOfHandIn(one)) ?? student;
     if (why !== undefined) sayUnclaimed(one, why);
     const language = submission && languageOfSubmission(submission);
     const doubt =
@@ -82,9 +82,9 @@ export async function dryRun(
     else if (doubt !== undefined) terminal.say(yellow(`${name}: ${desk.shown(path)}; ${doubt}`));
     else if (why === undefined) terminal.say(`${name}: ${desk.shown(path)}`);
   }
-  const listed = new Set(found.map(placeOf));
+  const listed = new Set(found.map(keyOfHandIn));
   for (const { handIn, why, isDecided } of matched.unclaimed) {
-    if (!isDecided && !listed.has(placeOf(handIn))) sayUnclaimed(handIn, why);
+    if (!isDecided && !listed.has(keyOfHandIn(handIn))) sayUnclaimed(handIn, why);
   }
   if (kept !== undefined) {
     const book = gradebookOf({ ...kept, handIns: all, roster, rubric: PLAIN_RUBRIC, verdicts: [] });
@@ -138,7 +138,7 @@ export async function dryRun(
       submission: submission?.hash,
       files: submission?.files.length,
       problem,
-      unclaimed: unclaimed.get(placeOf({ student, path })),
+      unclaimed: unclaimed.get(keyOfHandIn({ student, path })),
     })),
     leftOut: inside.leftOut,
     otherTests,
@@ -149,7 +149,7 @@ export async function dryRun(
 }
 
 /** Partners share a folder in Gradescope's export, so the path alone does not tell their hand-ins apart. */
-function placeOf({ student, path }: Pick<HandIn, 'student' | 'path'>): string {
+function keyOfHandIn({ student, path }: Pick<HandIn, 'student' | 'path'>): string {
   return JSON.stringify([student, path]);
 }
 
