@@ -60,10 +60,8 @@ export interface RowQueue {
   readonly size: number;
   /** Copies the row with this number. */
   read(state: number, into: Row): void;
-  /** Views of the rows from `first` to `last`: of each its length, its hash and its words. Do not change them. */
-  pieces(first: number, last: number): readonly Int32Array[];
-  /** Announces that the search will soon look up a row with this hash. */
-  prefetch(hash: number): void;
+  /** A copy of the rows from `first` to `last`: of each its length, its hash and its words. */
+  packed(first: number, last: number): Int32Array<ArrayBuffer>;
 }
 
 /** Has the successors of some rows ready before the search asks for them. */

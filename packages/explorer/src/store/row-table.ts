@@ -30,8 +30,6 @@ export class RowTable {
   readonly #starts = new Column();
   readonly #shards: Int32Array[] = [];
   readonly #used = new Int32Array(1 << SHARD_BITS);
-  /** The compiler would remove a load whose value goes nowhere. */
-  readonly #prefetched = new Int32Array(1);
   #tableBytes = 0;
   #rowBytes = 0;
 
@@ -90,8 +88,8 @@ export class RowTable {
     into.length = length;
   }
 
-  /** Views of the rows from `first` to `last`: of each its length, its hash and its words. */
-  pieces(first: number, last: number): readonly Int32Array[] {
+  /** A copy of the rows from `first` to `last`: of each its length, its hash and its words. */
+  packed(first: number, last: number): Int32Array<ArrayBuffer> {
     const pieces: Int32Array[] = [];
     for (let number = first; number <= last; number++) {
       const start = this.#starts.at(number);
@@ -101,16 +99,13 @@ export class RowTable {
       const lastAt = this.#starts.at(number) & MASK;
       pieces.push(segment.subarray(start & MASK, lastAt + HEADER + (segment[lastAt] as number)));
     }
-    return pieces;
-  }
-
-  /**
-   * Loads the slot of a hash into the processor's cache. The lookup of a row waits for memory most of its time, while the
-   * processor overlaps many of these loads.
-   */
-  prefetch(hash: number): void {
-    const shard = this.#shards[hash >>> (32 - SHARD_BITS)] as Int32Array;
-    this.#prefetched[0] = shard[(hash << 1) & (shard.length - 1)] as number;
+    const words = new Int32Array(pieces.reduce((sum, { length }) => sum + length, 0));
+    let at = 0;
+    for (const piece of pieces) {
+      words.set(piece, at);
+      at += piece.length;
+    }
+    return words;
   }
 
   /** The slot of a row in its shard, or the free slot for it. */

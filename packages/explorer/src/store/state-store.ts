@@ -37,12 +37,8 @@ export class StateStore {
     this.#rows.read(state, into);
   }
 
-  pieces(first: number, last: number): readonly Int32Array[] {
-    return this.#rows.pieces(first, last);
-  }
-
-  prefetch(hash: number): void {
-    this.#rows.prefetch(hash);
+  packed(first: number, last: number): Int32Array<ArrayBuffer> {
+    return this.#rows.packed(first, last);
   }
 
   /** The predecessor of a state, or -1 for an initial state. */

@@ -1,26 +1,20 @@
+import type { MessagePort } from 'node:worker_threads';
 import type { Rules } from '../rules.ts';
 import type { Fact } from './copied-behaviour.ts';
-
-/** The rows of a batch. Batch `n` has the states from `n * ROWS` on. */
-export const ROWS = 256;
 
 /** The second thread gets this at its start. */
 export interface ThreadData {
   readonly rules: Rules;
-  /** Shared memory with one word: the number of the last batch that the thread has answered. */
-  readonly answered: Int32Array;
+  readonly port: MessagePort;
 }
 
 /** Rows to expand, and the facts that are new since the batch before. */
 export interface Batch {
-  readonly number: number;
   readonly facts: readonly Fact[];
-  /** Shared memory. The rows end at `answerAt`, and the thread writes its answer from there on. */
-  readonly words: Int32Array;
-  readonly answerAt: number;
+  readonly rows: Int32Array;
 }
 
-// For each row, the answer has the number and the row of each successor, and then one of these words:
+// The answer to a batch is a list of words. For each row it has the number and the row of each successor, and then one of these:
 
 export const COMPLETE = -1;
 /**
@@ -28,5 +22,3 @@ export const COMPLETE = -1;
  * successor, and the search expands the row itself.
  */
 export const LEFT_OUT = -2;
-/** The successors did not fit. The answer ends here, and the search expands this row and the later ones itself. */
-export const FULL = -3;

@@ -1,55 +1,48 @@
 // The program of the second thread.
 
-import { parentPort, workerData } from 'node:worker_threads';
+import { workerData } from 'node:worker_threads';
 import { emptyRow, type Row } from '../../space/row.ts';
 import { Successors } from '../successors.ts';
-import { type Batch, COMPLETE, FULL, LEFT_OUT, ROWS, type ThreadData } from './batch.ts';
+import { type Batch, COMPLETE, LEFT_OUT, type ThreadData } from './batch.ts';
 import { CopiedBehaviour } from './copied-behaviour.ts';
 import { WordReader, WordWriter } from './words.ts';
 
 /** Made once, because a stack trace costs more than a row. */
 const MISSING = new Error('a fact is missing');
-const NO_ROOM = new Error('the answer is full');
 
-const { rules, answered } = workerData as ThreadData;
+const { rules, port } = workerData as ThreadData;
 const behaviour = new CopiedBehaviour(() => {
   throw MISSING;
 });
 const successors = new Successors(rules, behaviour);
+const answer = new WordWriter();
 const source = emptyRow();
-let answer: WordWriter;
 
-parentPort?.on('message', ({ number, facts, words, answerAt }: Batch) => {
+port.on('message', ({ facts, rows }: Batch) => {
   for (const fact of facts) behaviour.add(fact);
-  answer = new WordWriter(words, answerAt);
-  const rows = new WordReader(words, 0);
-  for (let end = COMPLETE; rows.at < answerAt && end !== FULL;) {
-    rows.row(source);
-    end = expand(source);
-    answer.word(end);
+  for (const reader = new WordReader(rows); !reader.isDone;) {
+    reader.row(source);
+    answer.word(expand(source));
   }
-  Atomics.store(answered, 0, number);
+  const words = answer.take();
+  port.postMessage(words, [words.buffer]);
 });
 
 /** Writes the successors of a row, and returns the word that ends them. */
 function expand(row: Row): number {
-  const before = answer.at;
-  let end = LEFT_OUT;
+  const before = answer.length;
   successors.isCutShort = false;
   try {
     successors.of(row, write);
     if (!successors.isCutShort) return COMPLETE;
   } catch (error) {
-    if (error === NO_ROOM) end = FULL;
-    else if (error !== MISSING) throw error;
+    if (error !== MISSING) throw error;
   }
-  answer.at = before;
-  return end;
+  answer.length = before;
+  return LEFT_OUT;
 }
 
 function write(action: number, row: Row): void {
-  // The action takes a word, and each row of the batch needs one for its end.
-  if (!answer.fits(row, 1 + ROWS)) throw NO_ROOM;
   answer.word(action);
   answer.row(row);
 }

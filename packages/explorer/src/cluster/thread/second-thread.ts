@@ -1,17 +1,18 @@
-import { Worker } from 'node:worker_threads';
+import { MessageChannel, receiveMessageOnPort, Worker } from 'node:worker_threads';
 import { emptyRow } from '../../space/row.ts';
 import type { Found, LookAhead, RowQueue } from '../../space/space.ts';
 import type { Behaviour } from '../behaviour.ts';
 import type { Rules } from '../rules.ts';
 import { Successors } from '../successors.ts';
-import { type Batch, COMPLETE, FULL, ROWS, type ThreadData } from './batch.ts';
+import { type Batch, LEFT_OUT, type ThreadData } from './batch.ts';
 import { answerOf, CopiedBehaviour, type Fact } from './copied-behaviour.ts';
 import { WordReader } from './words.ts';
 
+/** The rows of a batch. Batch `n` has the states from `n * ROWS` on. */
+const ROWS = 256;
 /** A batch is sent this many batches ahead of the search, so that it is rarely late. */
-const [NEAREST, FURTHEST] = [4, 8];
-/** Later batches reuse the memory of earlier ones. New memory for each would cost page faults and garbage collections. */
-const KEPT = FURTHEST + 1;
+const [NEAREST, FURTHEST] = [6, 12];
+const MOST_UNANSWERED = 4;
 /** An estimate for both copies of a fact. */
 const FACT_BYTES = 150;
 
@@ -29,12 +30,11 @@ export class SecondThread implements LookAhead {
   readonly #here: Successors;
   #newFacts: Fact[] = [];
   #facts = 0;
+  readonly #channel = new MessageChannel();
   readonly #worker: Worker;
-  readonly #answered = sharedWords(1);
-  /** The latest batches, each at its number modulo `KEPT`. */
-  readonly #sent: (Batch | undefined)[] = [];
-  /** The words of a batch with its answer. It doubles when an answer does not fit. */
-  #size = 0;
+  /** The numbers of batches, in the order in which they were sent. */
+  readonly #unanswered: number[] = [];
+  readonly #answers = new Map<number, Int32Array>();
   #lastSent = 0;
   /** The answer to the batch that the search is in. */
   #answer: WordReader | undefined;
@@ -49,12 +49,11 @@ export class SecondThread implements LookAhead {
       return answer;
     });
     this.#here = new Successors(rules, copy);
-    this.#worker = start({ rules, answered: this.#answered });
+    this.#worker = start({ rules, port: this.#channel.port2 });
   }
 
   get bytes(): number {
-    const shared = this.#sent.reduce((sum, batch) => sum + (batch?.words.byteLength ?? 0), 0);
-    return this.#facts * FACT_BYTES + shared;
+    return this.#facts * FACT_BYTES;
   }
 
   /** Whether the limit on messages omitted a successor. */
@@ -70,6 +69,7 @@ export class SecondThread implements LookAhead {
   }
 
   close(): void {
+    this.#channel.port1.close();
     void this.#worker.terminate();
   }
 
@@ -80,67 +80,44 @@ export class SecondThread implements LookAhead {
       answer.row(this.#row);
       found(word, this.#row);
     }
-    if (word === FULL) this.#answer = undefined;
-    if (word !== COMPLETE) return false;
+    if (word === LEFT_OUT) return false;
     this.expanded++;
     return true;
   }
 
-  #enter(number: number): void {
-    const answered = Atomics.load(this.#answered, 0);
-    const batch = this.#sent[number % KEPT];
-    this.#answer = batch?.number === number && number <= answered ? this.#open(batch) : undefined;
-    const last = Math.min(number + FURTHEST, Math.floor(this.#queue.size / ROWS) - 1);
-    for (let next = Math.max(number + NEAREST, this.#lastSent + 1); next <= last; next++) {
-      // The thread may still write into the memory of that earlier batch.
-      if ((this.#sent[next % KEPT]?.number ?? 0) > answered) break;
-      this.#send(next);
+  #enter(batch: number): void {
+    this.#receive(batch);
+    const words = this.#answers.get(batch);
+    this.#answers.delete(batch);
+    this.#answer = words && new WordReader(words);
+    const last = Math.min(batch + FURTHEST, Math.floor(this.#queue.size / ROWS) - 1);
+    let next = Math.max(batch + NEAREST, this.#lastSent + 1);
+    while (next <= last && this.#unanswered.length < MOST_UNANSWERED) this.#send(next++);
+  }
+
+  /** Keeps the answers that are not late. */
+  #receive(current: number): void {
+    for (;;) {
+      const received = receiveMessageOnPort(this.#channel.port1);
+      if (received === undefined) return;
+      const batch = this.#unanswered.shift() as number;
+      if (batch >= current) this.#answers.set(batch, received.message as Int32Array);
     }
   }
 
-  /** Announces the successors in an answer to the queue, and returns a reader at its start. */
-  #open({ words, answerAt }: Batch): WordReader {
-    const answer = new WordReader(words, answerAt);
-    for (let rows = 0; rows < ROWS;) {
-      const word = answer.word();
-      if (word === FULL) {
-        this.#size = Math.max(this.#size, 2 * words.length);
-        break;
-      }
-      if (word < 0) rows++;
-      else this.#queue.prefetch(answer.hash());
-    }
-    answer.at = answerAt;
-    return answer;
-  }
-
-  #send(number: number): void {
-    const pieces = this.#queue.pieces(number * ROWS, (number + 1) * ROWS - 1);
-    const length = pieces.reduce((sum, piece) => sum + piece.length, 0);
-    if (this.#size < 2 * length) this.#size = 4 * length;
-    let words = this.#sent[number % KEPT]?.words;
-    if (words === undefined || words.length < this.#size) words = sharedWords(this.#size);
-    let answerAt = 0;
-    for (const piece of pieces) {
-      words.set(piece, answerAt);
-      answerAt += piece.length;
-    }
-    const batch: Batch = { number, facts: this.#newFacts, words, answerAt };
-    // oxlint-disable-next-line unicorn/require-post-message-target-origin -- a worker is no window
-    this.#worker.postMessage(batch);
-    this.#sent[number % KEPT] = batch;
+  #send(batch: number): void {
+    const rows = this.#queue.packed(batch * ROWS, (batch + 1) * ROWS - 1);
+    this.#channel.port1.postMessage({ facts: this.#newFacts, rows } satisfies Batch, [rows.buffer]);
     this.#newFacts = [];
-    this.#lastSent = number;
+    this.#unanswered.push(batch);
+    this.#lastSent = batch;
   }
-}
-
-function sharedWords(length: number): Int32Array {
-  return new Int32Array(new SharedArrayBuffer(length * Int32Array.BYTES_PER_ELEMENT));
 }
 
 function start(workerData: ThreadData): Worker {
   const worker = new Worker(new URL('./expand-batches.ts', import.meta.url), {
     workerData,
+    transferList: [workerData.port],
     execArgv: [],
   });
   // A thread that cannot start, for example in a bundle that lacks its file, is a thread whose batches are all late.

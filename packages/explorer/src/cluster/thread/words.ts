@@ -1,68 +1,67 @@
-// The two threads exchange rows in lists of integers. A row is its length, its hash and its words.
+// The two threads exchange rows in lists of integers.
 
-import { reserve, type Row } from '../../space/row.ts';
-
-const HEADER = 2;
+import { emptyRow, reserve, type Row } from '../../space/row.ts';
 
 export class WordWriter {
-  /** The position of the next word. Setting it takes words back. */
-  at: number;
-  readonly #words: Int32Array;
+  readonly #written = emptyRow(1 << 14);
 
-  constructor(words: Int32Array, at: number) {
-    this.#words = words;
-    this.at = at;
+  /** The number of words so far. Setting it takes words back. */
+  get length(): number {
+    return this.#written.length;
   }
 
-  /** Whether there is room for a row and so many further words. */
-  fits({ length }: Row, further: number): boolean {
-    return this.at + HEADER + length + further <= this.#words.length;
+  set length(length: number) {
+    this.#written.length = length;
   }
 
   word(word: number): void {
-    this.#words[this.at++] = word;
+    reserve(this.#written, this.#written.length + 1);
+    this.#written.words[this.#written.length++] = word;
   }
 
   row({ words, length, hash }: Row): void {
-    const into = this.#words;
-    let { at } = this;
+    let at = this.#written.length;
+    reserve(this.#written, at + length + 2);
+    const into = this.#written.words;
     into[at++] = length;
     into[at++] = hash;
     for (let word = 0; word < length; word++) into[at++] = words[word] as number;
-    this.at = at;
+    this.#written.length = at;
+  }
+
+  /** Returns a copy of the words, and begins again. */
+  take(): Int32Array<ArrayBuffer> {
+    const words = this.#written.words.slice(0, this.length);
+    this.length = 0;
+    return words;
   }
 }
 
 export class WordReader {
-  /** The position of the next word. */
-  at: number;
   readonly #words: Int32Array;
+  #at = 0;
 
-  constructor(words: Int32Array, at: number) {
+  constructor(words: Int32Array) {
     this.#words = words;
-    this.at = at;
+  }
+
+  get isDone(): boolean {
+    return this.#at >= this.#words.length;
   }
 
   word(): number {
-    return this.#words[this.at++] as number;
+    return this.#words[this.#at++] as number;
   }
 
   row(into: Row): void {
     const from = this.#words;
-    let { at } = this;
+    let at = this.#at;
     const length = from[at++] as number;
     into.hash = from[at++] as number;
     reserve(into, length);
     const { words } = into;
     for (let word = 0; word < length; word++) words[word] = from[at++] as number;
     into.length = length;
-    this.at = at;
-  }
-
-  /** Skips a row, and returns its hash. */
-  hash(): number {
-    const { at } = this;
-    this.at += HEADER + (this.#words[at] as number);
-    return this.#words[at + 1] as number;
+    this.#at = at;
   }
 }
