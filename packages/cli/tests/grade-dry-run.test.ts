@@ -137,10 +137,11 @@ test('a dry run of --resume counts the solutions that are not graded yet', async
   const { lab, dryRun } = await aGradedClass();
   expect(await dryRun('--resume', '--round', 'one')).not.toContain('Not graded yet');
   const store = await openClass({ out: join(lab.dir, 'out') });
-  const [round] = await store.rounds();
-  const [{ submission }] = await store.handIns(round);
   const queue = await GradingQueue.open(store);
-  await queue.askAgain(round, submission);
+  for (const round of await store.rounds()) {
+    for (const { submission } of await store.handIns(round))
+      await queue.askAgain(round, submission);
+  }
   await queue.close();
   await store.close();
   expect(await dryRun('--resume', '--round', 'one')).toContain('Not graded yet: 1 solution.');
