@@ -36,18 +36,40 @@ class Relay extends Node<'work', string, string> {
   }
 }
 
-test('a report names a timer that the messages of further requests keep from firing', async () => {
-  class Postponer extends Relay {
-    override onMessage(): void {
-      this.setTimer('flush', 50);
-    }
+class Postponer extends Relay {
+  override onMessage(): void {
+    this.setTimer('flush', 50);
   }
+}
+
+test('a report names a timer that the messages of further requests keep from firing', async () => {
   const report = await reportOf(Postponer, whileRequestsCome);
   expect(report?.conclusion).toMatch(
     /^n2 set its timer 'flush' at #\d+ for 50 ms, and it has not fired since. After that time, each of 47 further requests made n2 set it anew/,
   );
   expect(report?.advice).toMatch(/^setTimer replaces .* General advice for this test: Finish\.$/);
   expect(report?.events.at(-1)?.sentence).toContain('set its timer flush for 50 ms');
+});
+
+test('a timer that fires or is cancelled between the requests is not blamed', async () => {
+  class Canceller extends Postponer {
+    override onMessage(): void {
+      super.onMessage();
+      this.setTimer('done', 18);
+    }
+    override onTimer(): void {
+      this.cancelTimer('flush');
+    }
+  }
+  expect((await reportOf(Canceller, whileRequestsCome))?.conclusion).toMatch(/^no cause was found/);
+});
+
+test('a timer that a crash has taken is not blamed', async () => {
+  const report = await reportOf(Postponer, (cluster) => {
+    cluster.inject({ kind: 'crash', atMs: 910, node: 'n2', forMs: 1 });
+    return whileRequestsCome(cluster);
+  });
+  expect(report?.conclusion).toMatch(/^no cause was found/);
 });
 
 test('a timer that watches another node from the start is not blamed', async () => {
