@@ -1,7 +1,11 @@
 // The registrar corrects one cell of a student's line. Files and decisions have to stay with that student, and with nobody else.
 
+import { cpSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { classWith, useGradedClass } from './changing-roster.ts';
+import { typed } from './in-process.ts';
+import { LoneLab } from './lone-lab.ts';
 
 useGradedClass();
 
@@ -99,4 +103,24 @@ test('forget refuses while a file with the name of its student waits', async () 
   roster('alice,Jim Gray,j@u.example', 's2,alice,x@u.example');
   expect(await grade('report')).toMatch(/alice.* waits/);
   expect(await grade('forget', 's2', '--yes')).toContain('The hand-in alice waits');
+});
+
+test('forget deletes the file of a namesake whom an earlier worksheet has told apart', async () => {
+  const lab = new LoneLab();
+  const writeWorksheet = (first: number): void =>
+    lab.write(
+      'out/roster.csv',
+      `${WORKSHEET}\nParticipant ${first},Wei Chen,w@u.example\nParticipant ${first + 1},Wei Chen,y@u.example\n`,
+    );
+  writeWorksheet(101);
+  for (const number of [101, 102]) {
+    const folder = join(lab.dir, `download/Wei Chen_${number}_assignsubmission_file`);
+    cpSync(join(lab.dir, 'solution'), folder, { recursive: true });
+  }
+  const quickly = ['--tests', 'A1', '--seeds', '1', '--unsafe-no-jail', '--no-trial'];
+  await typed(lab, 'grade', 'download', '--lab', '.', '--out', 'out', ...quickly);
+  writeWorksheet(201);
+  const { stdout, trouble } = await typed(lab, 'grade', 'forget', 'y@u.example', '--out', 'out');
+  expect(trouble?.message).toBeUndefined();
+  expect(stdout).toContain('1 hand-in');
 });
