@@ -75,6 +75,12 @@ test('a timer that never sent anything is not called the cause when a later requ
   expect(report?.advice).toMatch(/retry timer is missing.*If 'idle' is meant for retries/);
 });
 
+test('a timer that further requests postpone may not be the retry timer', async () => {
+  const report = await reportOf(Idle, 20, 4000);
+  expect(report?.conclusion).toMatch(/^c1 set its timer 'idle' at #\d+ for 500 ms, and it has not/);
+  expect(report?.advice).toMatch(/If r1 does not need 'idle', the mistake is elsewhere/);
+});
+
 test('a timer that fired in vain may not be the retry timer', async () => {
   const report = await reportOf(Idle, 1);
   expect(report?.advice).toMatch(/If 'idle' is not meant for retries, the retry timer is missing/);

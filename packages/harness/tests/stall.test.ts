@@ -402,7 +402,7 @@ describe('a stall', () => {
     };
     await run(subjectOf(counter) as Subject<Counter>);
     const { conclusion } = await stallOf(subjectOf({ client: Postponing, server: Server }), run);
-    expect(conclusion).toMatch(/^c1 set its timer 'retry' anew for each of 50 further requests/);
+    expect(conclusion).toMatch(/^c1 set its timer 'retry' at #\d+ .* each of 48 further requests/);
   });
 
   test('blames no loss that was made up for', async () => {

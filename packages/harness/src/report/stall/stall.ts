@@ -6,7 +6,7 @@ import { leftOver } from './left-over.ts';
 import { listed } from '../words/listed.ts';
 import { listedNodes } from '../words/node-names.ts';
 import { openTimers, runningNodes } from '../events/open-timers.ts';
-import { overdueTimer } from './overdue-timer.ts';
+import { postponedTimer } from './postponed-timer.ts';
 import { isQuestion } from '../events/question.ts';
 import { roleIn } from './role.ts';
 import { sameReplies } from './same-replies.ts';
@@ -42,7 +42,7 @@ export function stallOf(
     standstillUnlessHasty(goal, asked, trace) ??
     silentSince(trace, { timers, withinMs }) ??
     (stuck ? leftOver(trace) : asked[0] && sameReplies(asked[0], trace)) ??
-    overdueTimer(trace, { timers, withinMs })
+    postponedTimer(trace, { timers, withinMs })
   );
 }
 

@@ -64,7 +64,7 @@ export function whyUnanswered(
     };
   }
   return (
-    postponedTimer(asked, own) ??
+    postponedTimer(trace, { timers, withinMs }, asked) ??
     withoutOwnTimer(asked, own, trace) ??
     givenUpEarly(asked, trace) ??
     ignored(asked, trace) ??
