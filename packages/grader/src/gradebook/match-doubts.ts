@@ -1,6 +1,7 @@
 // Finds hand-ins that fit a student of the roster, but may be those of a student who is not on it.
 
 import type { HandIn } from '../class/records.ts';
+import { canvasDoubts } from './canvas-numbers.ts';
 import { contradictions, NAMESAKES } from './contradictions.ts';
 import { formerNamesakes } from './former-lines.ts';
 import { linesOfStudentSearch, reusedIdDoubts } from './id-change.ts';
@@ -20,7 +21,11 @@ export function matchDoubts(
   const checks = (['canvasId', 'moodleParticipant'] as const).map((column) =>
     otherNumber(column, handIns, roster),
   );
-  checks.push(otherUsername(handIns, roster, seen), participantDoubts(roster, seen));
+  checks.push(
+    otherUsername(handIns, roster, seen),
+    participantDoubts(roster, seen),
+    canvasDoubts(handIns, roster, seen),
+  );
   const hasBrightspaceNamesake = namesakesBy('brightspaceId', handIns);
   const hasFormerNamesake = formerNamesakeOf(roster, seen);
   const names = new Set(handIns.map(({ student }) => student));

@@ -362,3 +362,27 @@ describe("a hand-in of Moodle waits if its participant's number has gone to anot
     expect(reasonFor(name, [line('b', 'Jan Meyer', '2')], seen)).toMatch(/was that of a|has left/);
   });
 });
+
+describe('a hand-in of Canvas', () => {
+  const roster = [
+    { id: 'ada', name: 'Lovelace, Ada', canvasId: '2' },
+    { id: 'jim', name: 'Gray, Jim', canvasId: '3' },
+  ];
+  const reasonFor = (name: string, lines: readonly Student[], seen: readonly Student[] = []) =>
+    attribute([handIn(`${name}_2`, { who: { name, canvasId: '2' } })], lines, seen).unclaimed[0]
+      ?.why;
+
+  it('waits if its number is that of one student, and its name that of another', () => {
+    expect(reasonFor('grayjim', roster)).toBe(
+      'its number on Canvas is that of ada, and its name that of jim',
+    );
+  });
+
+  it('counts if its name is unknown, that of namesakes, or an earlier one of its student', () => {
+    expect(reasonFor('kingada', roster)).toBeUndefined();
+    const namesake = { id: 'ada2', name: 'Lovelace, Ada', canvasId: '1' };
+    expect(reasonFor('lovelaceada', [namesake, ...roster])).toBeUndefined();
+    const seen = [{ id: 'ada', name: 'Gray, Jim', canvasId: '2' }];
+    expect(reasonFor('grayjim', roster, seen)).toBeUndefined();
+  });
+});
