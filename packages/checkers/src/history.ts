@@ -55,8 +55,9 @@ export function validateHistory(history: History): void {
     const { id, outcome, invokedAt, returnedAt } = operation;
     if (ids.has(id)) throw new HistoryError(operation, 'has the id of another one');
     ids.add(id);
-    if (invokedAt === undefined || Number.isNaN(invokedAt))
+    if (invokedAt === undefined || invokedAt === null || Number.isNaN(invokedAt))
       throw new HistoryError(operation, 'is invoked at no time');
+    expectComparable(operation, invokedAt, history[0]?.invokedAt);
     if (outcome === 'info') continue;
     if (outcome !== 'ok' && outcome !== 'fail') {
       throw new HistoryError(
@@ -64,16 +65,24 @@ export function validateHistory(history: History): void {
         `has the outcome ${JSON.stringify(outcome)}: give ok, fail or info`,
       );
     }
-    if (returnedAt === undefined) {
+    if (returnedAt === undefined || returnedAt === null) {
       throw new HistoryError(
         operation,
         `ended with "${outcome}" and does not say when it returned`,
       );
     }
+    expectComparable(operation, returnedAt, history[0]?.invokedAt);
     if (!(returnedAt >= invokedAt)) {
       throw new HistoryError(operation, 'returned before it was invoked');
     }
   }
+}
+
+/** Texts are compared letter by letter, which is the order of time only for equally many digits. */
+function expectComparable(operation: Operation, time: unknown, first: unknown): void {
+  if (typeof time !== 'string') return;
+  if (/^\d+$/.test(time) && time.length === String(first).length) return;
+  throw new HistoryError(operation, `has the text "${time}" as a time: give a number`);
 }
 
 /**

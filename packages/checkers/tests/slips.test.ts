@@ -154,3 +154,46 @@ test('a file without a success says that it proves nothing', () => {
     'proves nothing',
   );
 });
+
+/** Operations that follow each other, from 10 to 15, from 100 to 105, and so on. */
+const inTurn = (...calls: [unknown, unknown][]): History =>
+  calls.map(([input, output], id) => ({
+    id,
+    process: id,
+    input,
+    output,
+    outcome: 'ok',
+    invokedAt: 90 * id + 10,
+    returnedAt: 90 * id + 15,
+  }));
+const withTimes = (timeOf: (time: number) => unknown): History =>
+  inTurn([{ kind: 'write', value: 1 }, null], [{ kind: 'read' }, null]).map((one) => ({
+    ...one,
+    invokedAt: timeOf(one.invokedAt) as number,
+    returnedAt: timeOf(one.returnedAt ?? 0) as number,
+  }));
+
+test.each<[string, (time: number) => unknown]>([
+  ['the text "100" as a time', String],
+  ['as a time: give a number', (time) => new Date(time).toISOString()],
+  ['is invoked at no time', () => null],
+])('a history whose times are no numbers is refused: %s', (words, timeOf) => {
+  expect(() => checkLinearizability(withTimes(timeOf), register() as Model)).toThrow(words);
+});
+
+test('times of equally many digits may be texts', () => {
+  const history = withTimes((time) => String(1000 + time));
+  expect(checkLinearizability(history, register() as Model).verdict).toBe('not-linearizable');
+});
+
+test('a finding shows an output that should have been true or false', () => {
+  const findingOf = (history: History, model: unknown) =>
+    JSON.stringify(checkLinearizability(history, model as Model));
+  const refusedSwap = inTurn([{ kind: 'cas', from: 5, to: 6 }, { ok: false }]);
+  expect(findingOf(refusedSwap, register())).toContain('(neither true nor false)');
+  const refusedLock = inTurn(
+    [{ kind: 'acquire', owner: 'a' }, true],
+    [{ kind: 'acquire', owner: 'b' }, { ok: false }],
+  );
+  expect(findingOf(refusedLock, lock())).toContain('(only false is a refusal)');
+});

@@ -38,7 +38,10 @@ export function lock(): Model<Value, LockInput, LockOutput> {
     describe({ kind, owner, lock: which }, output) {
       const call = `${kind}${which === undefined ? '' : ` ${which}`} by ${owner}`;
       if (output === undefined) return `${call} → ?`;
-      return output === false ? `${call} → refused` : call;
+      if (output === false) return `${call} → refused`;
+      return output === true || output === null
+        ? call
+        : `${call} → ${textOf(output)} (only false is a refusal)`;
     },
     describeState: (holder) => (holder === null ? 'free' : `held by ${textOf(holder)}`),
   };

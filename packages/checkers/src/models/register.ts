@@ -40,14 +40,18 @@ export function register(initial: Value = null): Model<Value, RegisterInput, Reg
           return `read → ${output === undefined ? '?' : textOf(output)}`;
         case 'write':
           return `write ${textOf(input.value)}`;
-        case 'cas': {
-          const became = output === undefined ? '?' : output === true ? 'swapped' : 'not swapped';
-          return `cas ${textOf(input.from)} ${textOf(input.to)} → ${became}`;
-        }
+        case 'cas':
+          return `cas ${textOf(input.from)} ${textOf(input.to)} → ${swapText(output)}`;
       }
     },
     describeState: textOf,
   };
+}
+
+function swapText(output: Value | undefined): string {
+  if (output === undefined) return '?';
+  if (typeof output !== 'boolean') return `${textOf(output)} (neither true nor false)`;
+  return output ? 'swapped' : 'not swapped';
 }
 
 /**
