@@ -115,7 +115,7 @@ describe('a manual session', () => {
     const drop = trace?.events.find(({ kind }) => kind === 'drop');
     expect(drop).toMatchObject({ node: 'n2', from: 'n1', why: 'hand', message: { amount: 6 } });
     expect(trace && drop && sentence(drop, trace)).toBe(
-      "n1's pay(amount 6) to n2 was lost: dropped by hand",
+      "n1's pay(amount 6) to n2 was lost: dropped on purpose",
     );
   });
 

@@ -75,7 +75,8 @@ export function headline(event: TraceEvent, trace: Trace): string {
 }
 
 function lossOf(why: string, node: string): string {
-  if (why === 'hand') return 'dropped by hand';
+  // A search drops messages in the same way as a person who runs a cluster by hand.
+  if (why === 'hand') return 'dropped on purpose';
   return why === 'cut' ? 'the link was cut' : `${node} was down`;
 }
 
