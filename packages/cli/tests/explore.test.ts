@@ -41,6 +41,15 @@ describe('netsplit explore', () => {
     expect(exitCode).toBe(0);
   });
 
+  test('warns of a goal that holds in the initial state', async () => {
+    const said = async (n: number) => {
+      const goal = `{ kind: 'eventually', name: 'goal', holds: ({ n }) => n === ${n} }`;
+      return (await typed(written(counter(goal)), 'explore', 'model.ts')).stdout;
+    };
+    expect(await said(0)).toContain('It holds from the start, so it checks no run.');
+    expect(await said(5)).not.toContain('from the start');
+  });
+
   test('warns if no action changes the initial state', async () => {
     const warning = 'No action leads out of the initial states';
     const said = async (next: string) =>

@@ -1,6 +1,7 @@
 import { atOnce } from '@netsplit/simulator/parts';
 import { PropertyFailure } from '../space/failure.ts';
 import type { Row } from '../space/row.ts';
+import { valueText } from '../text/value-text.ts';
 import type { ExploredCluster } from './cluster.ts';
 import { HistoryVerdicts } from './history-verdicts.ts';
 import type { RowReader } from './row-reader.ts';
@@ -38,6 +39,9 @@ export class PropertyChecks {
     }
     if (holds === true) return undefined;
     atOnce('a property', holds);
-    return typeof holds === 'string' ? holds : `“${spec.name}” does not hold`;
+    if (typeof holds === 'string') return holds;
+    // Nothing checks the types of a user's property.
+    const other = holds === false ? '' : `: it returned ${valueText(holds)}, and only true counts`;
+    return `“${spec.name}” does not hold${other}`;
   }
 }

@@ -60,6 +60,15 @@ export function* findEscape(
   return { path: [...path, ...round], loopsTo: path.length - 1 };
 }
 
+/** Whether a property holds in every initial state. No run can then violate it. */
+export function isMetAtStart(reach: ReachedStates<unknown, unknown>, property: number): boolean {
+  for (let state = 0; state < reach.store.size; state++) {
+    if (reach.store.parentOf(state) < 0 && reach.failure(property, state) !== undefined)
+      return false;
+  }
+  return reach.store.size > 0;
+}
+
 /** A state that can reach itself again without the property holding in between. */
 function* findRound(
   reach: ReachedStates<unknown, unknown>,

@@ -46,6 +46,8 @@ export interface PropertyResult<State, Action> {
   readonly verdict: 'holds' | 'violated' | 'unknown';
   /** The reason for the violation, or for a missing verdict. */
   readonly why?: string;
+  /** An `eventually` property holds in every initial state, so it says nothing about the runs. */
+  readonly isMetAtStart?: true;
   /**
    * The counterexample. For `sometimes`, the run to the state that satisfies it, or else the initial
    * state.

@@ -2,7 +2,7 @@ import { expectOneOf } from '@netsplit/simulator/parts';
 import type { Space } from '../space/space.ts';
 import { breadthFirst } from './breadth-first.ts';
 import { depthFirst } from './depth-first.ts';
-import { type Escape, findEscape } from './eventually.ts';
+import { type Escape, findEscape, isMetAtStart } from './eventually.ts';
 import { isHeapFull, memoryBound } from './memory.ts';
 import {
   type Bound,
@@ -36,6 +36,7 @@ export class Search<State, Action> {
   readonly #work: Generator<void>;
   readonly #escapes = new Map<number, Escape>();
   /** The `eventually` properties whose check is complete. */
+  readonly #metAtStart = new Set<number>();
   readonly #settled = new Set<number>();
   #phase: Progress['phase'] = 'searching';
   readonly #memoryBytes: number;
@@ -161,6 +162,7 @@ export class Search<State, Action> {
     this.#phase = 'deciding';
     for (const [property, { kind }] of reach.space.properties.entries()) {
       if (kind !== 'eventually') continue;
+      if (isMetAtStart(reach, property)) this.#metAtStart.add(property);
       const escape = yield* findEscape(reach, property);
       this.#settled.add(property);
       if (escape === undefined) continue;
@@ -187,9 +189,11 @@ export class Search<State, Action> {
         ? { kind, name, verdict: 'violated', why, run }
         : { kind, name, verdict: 'holds', run };
     }
+    const trivially = this.#metAtStart.has(property) && ({ isMetAtStart: true } as const);
     const isDecided = this.#complete && (kind !== 'eventually' || this.#settled.has(property));
-    if (!isDecided) return { kind, name, verdict: 'unknown', why: this.#whyUnknown() };
-    if (kind !== 'sometimes') return { kind, name, verdict: 'holds' };
+    if (!isDecided)
+      return { kind, name, verdict: 'unknown', why: this.#whyUnknown(), ...trivially };
+    if (kind !== 'sometimes') return { kind, name, verdict: 'holds', ...trivially };
     const why = 'no reachable state meets it';
     const run = reach.store.size > 0 ? reach.runTo(0) : undefined;
     return { kind, name, verdict: 'violated', why, ...(run === undefined ? {} : { run }) };

@@ -106,7 +106,8 @@ export function documentOf(
   };
 }
 
-function sayProperty({ kind, name, verdict, why, run }: Property, terminal: Terminal): void {
+function sayProperty(property: Property, terminal: Terminal): void {
+  const { kind, name, verdict, why, run, isMetAtStart } = property;
   const { green, red, yellow, dim } = terminal.colours;
   const mark = { holds: green('✓'), violated: red('✗'), unknown: yellow('?') }[verdict];
   const steps = run === undefined ? 0 : run.steps.length - 1;
@@ -117,6 +118,8 @@ function sayProperty({ kind, name, verdict, why, run }: Property, terminal: Term
         ? `after ${steps} ${steps === 1 ? 'step' : 'steps'}`
         : '';
   terminal.say(`${mark} ${kind.padEnd(10)} ${name}${aside === '' ? '' : dim(` (${aside})`)}`);
+  if (isMetAtStart === true)
+    terminal.say(yellow('  It holds from the start, so it checks no run.'));
 }
 
 function sayCounterexample(
