@@ -243,7 +243,7 @@ test.each<[string, () => unknown]>([
   ['the clock stands still', () => exploreReporters({ outputs: ['done'] })],
   [
     'returned "a stale read"',
-    () => violationOf(labTest({ title: 'says', run: async () => 'a stale read' as never })),
+    () => violationOf(labTest({ title: 'says', run: async () => 'a stale read' })),
   ],
 ])('a possible slip gets one warning: %s', async (words, slip) => {
   const warn = vi.spyOn(console, 'warn').mockReturnValue();
@@ -413,7 +413,7 @@ test('tests without ids get different ones, which name their traces', async () =
 });
 
 test('an example without an id and a reading fails by returning false', async () => {
-  const example = labTest({ title: 'reads', run: (async () => false) as never });
+  const example = labTest({ title: 'reads', run: async () => false });
   expect(await violationOf(example)).toMatchObject({ sentence: 'the test returned false' });
 });
 

@@ -75,6 +75,7 @@ export class HostedCluster<P extends Protocol = Protocol> implements Cluster<P> 
   /** Holds the events of a cluster that is run by hand. In a replay it stays empty: the recording chooses. */
   readonly #byHand: ManualScheduler | undefined;
   #causality: Causality | undefined;
+  #failedExpectation: string | undefined;
 
   /**
    * Tests make clusters with `subject.cluster({ … })`.
@@ -163,6 +164,11 @@ export class HostedCluster<P extends Protocol = Protocol> implements Cluster<P> 
   get brokenRule(): string | undefined {
     const { violation } = this.#run;
     return violation?.kind === 'invariant' ? violation.rule : undefined;
+  }
+
+  /** The sentence of the first `expect` or `need` that failed. */
+  get failedExpectation(): string | undefined {
+    return this.#failedExpectation;
   }
 
   nodesOf(role: string): readonly NodeId[] {
@@ -374,6 +380,7 @@ export class HostedCluster<P extends Protocol = Protocol> implements Cluster<P> 
   }
 
   #fail(sentence: string, at: Evidence<P> | undefined, advice?: string): never {
+    this.#failedExpectation ??= sentence;
     const { eventCount } = this.#simulation;
     const shown = typeof at === 'number' ? undefined : this.#actAt(sentence, at);
     const event = typeof at === 'number' ? at : (shown?.event ?? eventCount);

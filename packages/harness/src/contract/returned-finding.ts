@@ -34,10 +34,8 @@ export function doubtOf(returned: unknown): string | undefined {
 /** The sentence for a `check` that returned its finding, as a property of the explorer does. */
 export function complaintOf(returned: unknown): string | undefined {
   if (typeof returned === 'string') return `check returned "${returned}"`;
-  const bad = Array.isArray(returned)
-    ? returned.find((one) => isBadVerdict(verdictOf(one)))
-    : undefined;
-  if (bad !== undefined) return `check returned a list with ${sureFinding(bad)}`;
+  const failure = failureIn(returned);
+  if (failure !== undefined) return `check returned ${failure}`;
   const { ok } = fieldsOf(returned);
   const isFinding = (one: unknown) =>
     one === false || typeof one === 'string' || sureFinding(one) !== undefined;
@@ -45,8 +43,21 @@ export function complaintOf(returned: unknown): string | undefined {
     warnOnce('check returned findings that fail no run: report each with cluster.expect');
   if (typeof returned === 'function' && !('__flags' in returned))
     warnOnce('check returned a function, and nothing calls it: only an invariant returns one');
-  const finding = falseOrFinding(returned);
-  return finding && `check returned ${finding}`;
+  return undefined;
+}
+
+/** Describes a result that fails a test: false, an error, or a checker's result that does not hold, alone or in a list. */
+export function failureIn(returned: unknown): string | undefined {
+  if (!Array.isArray(returned)) return falseOrFinding(returned) ?? undecided(returned);
+  const bad: unknown = returned.find((one) => isBadVerdict(verdictOf(one)));
+  const finding = sureFinding(bad) ?? returned.map(undecided).find(Boolean);
+  return finding && `a list with ${finding}`;
+}
+
+function undecided(returned: unknown): string | undefined {
+  return verdictOf(returned) === 'unknown'
+    ? `the verdict unknown${reasonIn(Object(returned))}`
+    : undefined;
 }
 
 /** Like {@link sureFinding}, for a function that returns false only if it fails. */

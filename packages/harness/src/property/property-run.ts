@@ -44,10 +44,16 @@ export async function checkCases<P extends Protocol>(
   // The students of a lab name their own messages.
   const idleRules = anySubject.lab === NO_LAB ? new IdleRules() : undefined;
 
+  let [hasSent, hasDelivered] = [false, false];
+
   const runAndMark = (scene: SceneCase<P>): Promise<void> =>
     session.attempt(async () => {
       const cluster = await runCase(spec, subject, scene);
       idleRules?.see(cluster);
+      if (anySubject.lab === NO_LAB && !hasDelivered) {
+        hasSent ||= cluster.sent().length > 0;
+        hasDelivered = cluster.delivered().length > 0;
+      }
       for (const { mark, when } of spec.needs) {
         if (asCondition('a need', when(cluster, scene)))
           marks.set(mark, (marks.get(mark) ?? 0) + 1);
@@ -91,6 +97,8 @@ export async function checkCases<P extends Protocol>(
   }
   if (kinds.size > 0 && runs >= ENOUGH_FOR_A_FAULT && session.report().faults === 0)
     warnOnce(`no run of "${title}" had a fault: do its faults need more nodes, or other roles?`);
+  if (runs >= ENOUGH_FOR_A_FAULT && hasSent && !hasDelivered)
+    warnOnce(`no message arrived in any run of "${title}": is its withinMs below the delays?`);
   if (runs >= ENOUGH_FOR_A_FAULT) idleRules?.warn(title);
   return {
     ...session.report(),

@@ -63,8 +63,11 @@ export interface LabExploration {
 
 /** An example test as its author writes it: act, let time pass, and check the result. */
 export interface ExampleSpec<P extends Protocol> extends TestDescription {
-  /** Plays the scene. `cluster.expect` and similar calls throw when the code fails. */
-  run(subject: Subject<P>, options: RunOptions): Promise<void>;
+  /**
+   * Plays the scene. `cluster.expect` and similar calls throw when the code fails. Outside of a lab, it may also return false, an
+   * error, or a checker's result.
+   */
+  run(subject: Subject<P>, options: RunOptions): Promise<unknown>;
 }
 
 /**

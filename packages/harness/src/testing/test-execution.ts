@@ -9,11 +9,12 @@ import { NO_LAB, type Subject } from '../subject/subject.ts';
 import { isAssertion } from '../contract/condition.ts';
 import type { Protocol } from '../contract/contract.ts';
 import { combineFingerprints } from '../cluster/fingerprint.ts';
-import { DEFAULT_MAX_EVENTS, HostedCluster } from '../cluster/hosted-cluster.ts';
+import { DEFAULT_MAX_EVENTS } from '../cluster/hosted-cluster.ts';
+import { warnOfBrokenRules, warnOfIdleFaults, warnOfSkippedChecks } from './doubtful-pass.ts';
 import { LabFailure } from './lab-failure.ts';
 import type { TestDescription } from './test-description.ts';
 import { recordable } from '../contract/recorded-violation.ts';
-import { falseOrFinding, isLikeFinding } from '../contract/returned-finding.ts';
+import { failureIn, isLikeFinding } from '../contract/returned-finding.ts';
 import type { RunOptions, RunReport } from './test-run.ts';
 import { Violated, type Violation } from '../contract/violation.ts';
 
@@ -83,7 +84,7 @@ export class TestExecution {
     this.#callLog = new CallLog();
     try {
       await (this.#subject.lab === NO_LAB ? this.#withAssertions(run) : run());
-      this.#warnOfBrokenRules();
+      warnOfBrokenRules(this.#test.title, this.#open);
       this.#close('the test passed');
     } catch (thrown) {
       this.#close('the test failed', thrown);
@@ -136,22 +137,21 @@ export class TestExecution {
         warnOnce(
           `a test returned "${returned}", which fails no run: report it with cluster.expect`,
         );
-      const finding = falseOrFinding(returned);
+      const finding = failureIn(returned);
       sentence = finding && `the test returned ${finding}`;
     } catch (thrown) {
       if (!isAssertion(thrown)) throw thrown;
       sentence = thrown.message;
     }
-    if (sentence === undefined) return this.#warnOfIdleClusters();
+    if (sentence === undefined) {
+      const { title, violates } = this.#test;
+      warnOfSkippedChecks(title, this.#open);
+      // Only an example chooses its own faults.
+      if (violates === undefined) warnOfIdleFaults(title, this.#open);
+      return;
+    }
     (this.#open.at(-1) ?? this.#called.at(-1))?.expect(false, sentence);
     throw new Violated({ kind: 'expectation', sentence });
-  }
-
-  #warnOfIdleClusters(): void {
-    if (this.#open.some(({ eventCount, operations }) => eventCount === 0 && operations.length > 0))
-      warnOnce(
-        `the test "${this.#test.title}" made requests, and no event ran: call runFor or runUntil`,
-      );
   }
 
   /** Tells the calls of `expect` apart. Those of a lab all say what the test's rule says, so any of them may report it. */
@@ -161,16 +161,6 @@ export class TestExecution {
       .match(/^ +at .*/gm)
       ?.slice(0, FRAMES_TO_THE_TEST)
       .join();
-  }
-
-  /** A test may mean to catch a broken invariant, so this does not fail it. */
-  #warnOfBrokenRules(): void {
-    for (const cluster of this.#open) {
-      if (!(cluster instanceof HostedCluster) || cluster.brokenRule === undefined) continue;
-      warnOnce(
-        `the test "${this.#test.title}" passed although its run broke the rule "${cluster.brokenRule}": does it catch the error of runFor or runUntil, or lack an await?`,
-      );
-    }
   }
 
   /** Adds up the totals of the clusters and ends their recordings. The failing cluster's has the violation. */
