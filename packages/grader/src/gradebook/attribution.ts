@@ -1,4 +1,5 @@
 import type { HandIn } from '../class/records.ts';
+import { inOrder } from './hand-in-order.ts';
 import { studentsOfLineSearch } from './id-change.ts';
 import { matchDoubts } from './match-doubts.ts';
 import { alone, keyOf, StudentIndex } from './student-index.ts';
@@ -188,20 +189,6 @@ function partiesOf(students: readonly Student[]): readonly (readonly Student[])[
 function onlyOnce(handIns: readonly HandIn[]): readonly HandIn[] {
   const byPlace = new Map(handIns.map((handIn) => [`${handIn.attempt} ${handIn.path}`, handIn]));
   return [...byPlace.values()];
-}
-
-const CLOCKS: readonly ((handIn: HandIn) => number)[] = [
-  ({ handedInAt }) => Date.parse(handedInAt ?? ''),
-  ({ localTime }) => Date.parse(localTime === undefined ? '' : `${localTime}Z`),
-];
-
-/** Sorts hand-ins by time if all have a time, else by the number of the attempt. */
-export function inOrder(handIns: readonly HandIn[]): readonly HandIn[] {
-  const clock = CLOCKS.find((timeOf) => handIns.every((handIn) => !Number.isNaN(timeOf(handIn))));
-  return handIns.toSorted(
-    (one, other) =>
-      (clock === undefined ? 0 : clock(one) - clock(other)) || one.attempt - other.attempt,
-  );
 }
 
 /** The student with a name, or all students of a group. Empty if the name is unknown or ambiguous. */

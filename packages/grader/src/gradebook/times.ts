@@ -1,7 +1,8 @@
 import type { HandIn } from '../class/records.ts';
 import { isoOf } from '../intake/written-time.ts';
 import { type HandInFact, withTimeOf } from './hand-in-facts.ts';
-import { byEarlierLines, inOrder, type Party } from './attribution.ts';
+import { byEarlierLines, type Party } from './attribution.ts';
+import { inOrder } from './hand-in-order.ts';
 import { reusedIdDoubts } from './id-change.ts';
 import { MINUTE_MS } from './instant.ts';
 import type { Student } from './roster.ts';
