@@ -4,15 +4,17 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Student } from '../gradebook/roster.ts';
 import { PersonIndex } from '../gradebook/same-person.ts';
 import { alone, keyOf, StudentIndex } from '../gradebook/student-index.ts';
-import type { HandIn } from './records.ts';
+import { takeOverNamesakes } from './earlier-namesakes.ts';
+import { type HandIn, isAnswered } from './records.ts';
 import { rememberStudents, seenStudents } from './seen-students.ts';
 import type { ClassStore, KeptRound } from './store.ts';
 
 /** A class that is graded again in a new round keeps its answers, for the same code under the same name. */
 export async function takeOverAnswers(store: ClassStore, round: KeptRound): Promise<void> {
-  const earlier = (await store.rounds())
-    .filter((one) => one.id < round.id && one.round.lab === round.round.lab)
+  const all = (await store.rounds())
+    .filter((one) => one.id < round.id)
     .toSorted((one, other) => one.id - other.id);
+  const earlier = all.filter((one) => one.round.lab === round.round.lab);
   const answers = new Map<string, string | undefined>();
   for (const one of earlier) {
     for (const handIn of (await store.handIns(one)).filter(isAnswered))
@@ -20,6 +22,7 @@ export async function takeOverAnswers(store: ClassStore, round: KeptRound): Prom
   }
   if (answers.size > 0) await assignAll(store, round, answers);
   await takeOverLines(store, round, earlier);
+  await takeOverNamesakes(store, round, all);
 }
 
 async function assignAll(
@@ -65,8 +68,5 @@ async function takeOverLines(
     if (lines.length > 0) await rememberStudents(store, round, lines);
   }
 }
-
-const isAnswered = ({ belongsTo, isAnswerTakenBack }: HandIn): boolean =>
-  belongsTo !== undefined || isAnswerTakenBack === true;
 
 const codeAndName = ({ submission, student }: HandIn): string => `${submission} ${student}`;

@@ -139,3 +139,7 @@ export type Round = z.infer<typeof roundSchema>;
 export type PlatformStudent = z.infer<typeof platformStudentSchema>;
 export type HandIn = z.infer<typeof handInSchema>;
 export type Decision = z.infer<typeof decisionSchema>;
+
+/** Whether a person has named the student of a hand-in, or has taken that answer back. */
+export const isAnswered = ({ belongsTo, isAnswerTakenBack }: HandIn): boolean =>
+  belongsTo !== undefined || isAnswerTakenBack === true;

@@ -1,0 +1,55 @@
+// Brightspace gives a personal name, and a number that no roster has. That number is the same in each assignment, so a round
+// learns from the earlier ones of any lab which students share a name.
+
+import type { Student } from '../gradebook/roster.ts';
+import { isSamePerson, PersonIndex } from '../gradebook/same-person.ts';
+import { alone, StudentIndex } from '../gradebook/student-index.ts';
+import { type HandIn, isAnswered } from './records.ts';
+import { rememberStudents, seenStudents } from './seen-students.ts';
+import type { ClassStore, KeptRound } from './store.ts';
+
+/**
+ * Takes over the answers that told namesakes apart, and the lines of namesakes who have left since.
+ *
+ * @param earlier the earlier rounds, the newest last
+ */
+export async function takeOverNamesakes(
+  store: ClassStore,
+  round: KeptRound,
+  earlier: readonly KeptRound[],
+): Promise<void> {
+  const open = (await store.handIns(round)).filter(
+    (handIn) => handIn.who?.brightspaceId !== undefined && !isAnswered(handIn),
+  );
+  if (open.length === 0 || earlier.length === 0) return;
+  const own = await seenStudents(store, round);
+  const [known, today] = [new PersonIndex(own), indexOf(own)];
+  const answers = new Map<string, string | undefined>();
+  for (const one of earlier) {
+    for (const { student, belongsTo } of (await store.handIns(one)).filter(isAnswered))
+      answers.set(student, belongsTo);
+    const then = indexOf(await seenStudents(store, one));
+    const left = open
+      .flatMap((handIn) => namesakesOf(handIn, then))
+      .filter((line) => known.linesOf(line).length === 0);
+    if (left.length > 0) await rememberStudents(store, round, left);
+  }
+  for (const handIn of open) {
+    const answer = answers.get(handIn.student);
+    if (answer === undefined) continue;
+    // Other answers, such as a partner or nobody, are about one assignment.
+    const fitting = today.ownersOf(handIn);
+    if (today.byIdentifier(answer).some((line) => fitting.includes(line)))
+      await store.assign(round, handIn.student, answer);
+  }
+}
+
+const indexOf = (lines: readonly Student[]): StudentIndex =>
+  new StudentIndex(lines.map((line) => [alone(line)]));
+
+/** The lines that a hand-in fits, if they are of several people. */
+function namesakesOf(handIn: HandIn, index: StudentIndex): readonly Student[] {
+  const lines = index.ownersOf(handIn).flat();
+  const [first] = lines;
+  return first !== undefined && lines.some((line) => !isSamePerson(line, first)) ? lines : [];
+}
