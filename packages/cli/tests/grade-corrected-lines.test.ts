@@ -124,3 +124,14 @@ test('forget deletes the file of a namesake whom an earlier worksheet has told a
   expect(trouble?.message).toBeUndefined();
   expect(stdout).toContain('1 hand-in');
 });
+
+test('a file with the earlier name of a student goes to no namesake, also not by forget', async () => {
+  const { roster, grade, read } = await classWith('renamed', 'student,name,email');
+  const namesake = 's9,Alice,other@u.example';
+  roster('s2,Alice,a@u.example', namesake);
+  await grade('report');
+  roster('s2,Alicia,a@u.example', namesake);
+  expect(await grade('report')).toContain('waits: s2 had this name on an earlier roster');
+  expect(read('whose.csv')).not.toContain('s9');
+  expect(await grade('forget', 's2', '--yes')).toContain('The hand-in alice waits for its student');
+});

@@ -130,6 +130,17 @@ test('a decision about a student who has left says so, and offers nobody else', 
   );
 });
 
+test('with a due date, a report reminds of the extension of a partner who has left', async () => {
+  const { roster, write, grade } = await classOf('extended', `${ALICE},g`, BOB, `${CEM},g`);
+  write('rubric.json', JSON.stringify({ netsplitRubric: 1, dueAt: '2026-10-26T23:59:00Z' }));
+  roster(BOB, `${CEM},g`);
+  const said = await grade('report');
+  expect(said).toContain('If s1002 had an extension, give it to that student.');
+  // An anonymous gradebook cannot tell hand-ins without a time from those of Canvas.
+  expect(said).toContain('their time is unknown');
+  expect(await grade('report', '--anonymous')).not.toContain('their time is unknown');
+});
+
 test('a report says whose waiting file is of a student who has left', async () => {
   const { roster, grade } = await classOf('waiting', `${ALICE},g`, BOB, `${CEM},g`);
   roster(BOB, `${CEM},g`);

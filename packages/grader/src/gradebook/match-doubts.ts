@@ -4,13 +4,26 @@ import type { HandIn } from '../class/records.ts';
 import { canvasDoubts } from './canvas-numbers.ts';
 import { contradictions, NAMESAKES } from './contradictions.ts';
 import { formerNamesakes } from './former-lines.ts';
-import { linesOfStudentSearch, reusedIdDoubts } from './id-change.ts';
+import {
+  BOTH_HAD_ID,
+  linesOfStudentSearch,
+  reusedIdDoubts,
+  studentsOfLineSearch,
+} from './id-change.ts';
 import { participantDoubts } from './participant-numbers.ts';
 import type { Student } from './roster.ts';
+import { nameOf } from './same-person.ts';
 import { alone, keyOf, StudentIndex, withoutZeros } from './student-index.ts';
 
 const PLATFORMS = { canvasId: 'Canvas', moodleParticipant: 'Moodle' } as const;
 type Column = keyof typeof PLATFORMS;
+
+const NAME_OF_A_LEAVER = 'another student of this name has left the roster';
+const EARLIER_NAME = 'had this name on an earlier roster';
+
+/** Whether a hand-in waits because its name or id was once that of another student. */
+export const isOfEarlierHolder = (why: string): boolean =>
+  [BOTH_HAD_ID, NAME_OF_A_LEAVER, EARLIER_NAME].some((end) => why.endsWith(end));
 
 /** Returns a function that says why a hand-in may not be that of the students whom it fits. */
 export function matchDoubts(
@@ -28,6 +41,7 @@ export function matchDoubts(
   );
   const hasBrightspaceNamesake = namesakesBy('brightspaceId', handIns);
   const hasFormerNamesake = formerNamesakeOf(roster, seen);
+  const renamedNamesakeOf = renamedNamesakes(roster, seen);
   const names = new Set(handIns.map(({ student }) => student));
   const doubtAboutId = reusedIdDoubts(roster, seen);
   const contradictionOf = contradictions(handIns, roster, seen);
@@ -38,7 +52,9 @@ export function matchDoubts(
     if (reused !== undefined) return reused;
     // No roster has the numbers of Brightspace.
     if (hasBrightspaceNamesake(handIn)) return NAMESAKES;
-    if (hasFormerNamesake(handIn)) return 'another student of this name has left the roster';
+    if (hasFormerNamesake(handIn)) return NAME_OF_A_LEAVER;
+    const renamed = renamedNamesakeOf(handIn).find((one) => !members.includes(one));
+    if (renamed !== undefined) return `${renamed.id} ${EARLIER_NAME}`;
     const contradiction = contradictionOf(handIn, members);
     if (contradiction !== undefined) return contradiction;
     // Any member of a group may have handed in, and a group has a number of its own.
@@ -62,6 +78,23 @@ function formerNamesakeOf(
   const left = new Set<readonly Student[]>(former.map((student) => [alone(student)]));
   const index = new StudentIndex([...roster.map((student) => [student]), ...left]);
   return (handIn) => index.ownersOf(handIn).some((members) => left.has(members));
+}
+
+/** Returns a function that finds the students whom a hand-in fits by an earlier name, if another student has that name now. */
+function renamedNamesakes(
+  roster: readonly Student[],
+  seen: readonly Student[],
+): (handIn: HandIn) => readonly Student[] {
+  const [names, studentsOf] = [new Set(roster.map(nameOf)), studentsOfLineSearch(roster, seen)];
+  const renamed = new Map<readonly Student[], readonly Student[]>();
+  for (const line of seen.filter((one) => names.has(nameOf(one)))) {
+    const students = studentsOf(line).filter((student) => nameOf(student) !== nameOf(line));
+    // The line has only its name, so that a number or an email still leads to today's student.
+    if (students.length > 0) renamed.set([{ id: '', name: line.name }], students);
+  }
+  if (renamed.size === 0) return () => [];
+  const index = new StudentIndex([...roster.map((student) => [student]), ...renamed.keys()]);
+  return (handIn) => index.ownersOf(handIn).flatMap((line) => renamed.get(line) ?? []);
 }
 
 function otherNumber(
@@ -113,13 +146,13 @@ function namesakesBy(
   column: Column | 'brightspaceId',
   handIns: readonly HandIn[],
 ): (handIn: HandIn) => boolean {
-  const nameOf = ({ student, who }: HandIn): string => keyOf(who?.name ?? student);
+  const senderOf = ({ student, who }: HandIn): string => keyOf(who?.name ?? student);
   const numbers = new Map<string, Set<string>>();
   for (const handIn of handIns) {
     const number = handIn.who?.[column];
     if (number !== undefined)
-      numbers.set(nameOf(handIn), (numbers.get(nameOf(handIn)) ?? new Set()).add(number));
+      numbers.set(senderOf(handIn), (numbers.get(senderOf(handIn)) ?? new Set()).add(number));
   }
   return (handIn) =>
-    handIn.who?.[column] !== undefined && (numbers.get(nameOf(handIn))?.size ?? 0) > 1;
+    handIn.who?.[column] !== undefined && (numbers.get(senderOf(handIn))?.size ?? 0) > 1;
 }

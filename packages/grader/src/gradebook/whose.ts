@@ -6,7 +6,7 @@ import type { HandIn } from '../class/records.ts';
 import { csvLine } from '../report/csv.ts';
 import type { Gradebook } from './gradebook.ts';
 import { byEarlierLines, NOBODY } from './attribution.ts';
-import { BOTH_HAD_ID } from './id-change.ts';
+import { isOfEarlierHolder } from './match-doubts.ts';
 import { lastingNameOf } from './lasting-name.ts';
 import { inOrder, keyOf, StudentIndex } from './student-index.ts';
 import type { Student, TableOptions } from './roster.ts';
@@ -142,9 +142,9 @@ export function writeWhose(
   const missing = students
     .filter(({ attempts }) => attempts.length === 0)
     .map(({ student }) => student);
-  // The most similar name would be that of the id's new holder.
+  // The most similar name would be that of today's holder of the name or id.
   const reused = new Set(
-    waiting.filter(({ why }) => why.endsWith(BOTH_HAD_ID)).map(({ handIn }) => handIn.student),
+    waiting.filter(({ why }) => isOfEarlierHolder(why)).map(({ handIn }) => handIn.student),
   );
   const perhaps = ({ student, who }: HandIn): string =>
     reused.has(student) ? '' : likely(who?.name ?? student, missing);

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import type { PlatformStudent } from '../../src/class/records.ts';
 import { attribute } from '../../src/gradebook/attribution.ts';
+import { canvasGroupWarnings } from '../../src/gradebook/canvas-groups.ts';
 import { earlierNameWarnings } from '../../src/gradebook/earlier-names.ts';
 import type { Student } from '../../src/gradebook/roster.ts';
 import { readWhose, writeWhose } from '../../src/gradebook/whose.ts';
@@ -385,4 +386,64 @@ describe('a hand-in of Canvas', () => {
     const seen = [{ id: 'ada', name: 'Gray, Jim', canvasId: '2' }];
     expect(reasonFor('grayjim', roster, seen)).toBeUndefined();
   });
+});
+
+describe('a file that has only a name waits if a classmate had that name before', () => {
+  const file = (name: string) => handIn(`${name}_4`, { who: { name, brightspaceId: '4' } });
+  const grace = { id: 'grace', name: 'Grace Hopper', email: 'grace@u.example' };
+  const other = { id: 'gh2', name: 'Grace Hopper', email: 'gh2@u.example' };
+  const roster = [{ ...grace, name: 'Grace Murray' }, other];
+
+  it.each([
+    ['both were on the roster', [grace, other]],
+    ['its new holder joined later', [grace]],
+  ])('%s', (_, before) => {
+    const { unclaimed } = attribute([file('Grace Hopper')], roster, [...before, ...roster]);
+    expect(unclaimed.map(({ why }) => why)).toEqual(['grace had this name on an earlier roster']);
+  });
+
+  it('but not if it has the new name, or an email', () => {
+    const byEmail = handIn('x', { who: { name: other.name, email: other.email } });
+    const files = [file('Grace Murray'), byEmail];
+    expect(attribute(files, roster, [grace, other, ...roster]).unclaimed).toEqual([]);
+  });
+});
+
+describe('after a change of name on Canvas', () => {
+  const roster = [{ id: 'ada', name: 'Ada King', canvasId: '101' }];
+  const upload = (name: string, number: number, attempt: number) =>
+    handIn(`${name}_101`, {
+      who: { name, canvasId: '101' },
+      path: `in/${name}_101_${number}_raft.zip`,
+      submission: `code-${number}`,
+      attempt,
+    });
+  const latestOf = (...handIns: ReturnType<typeof handIn>[]) =>
+    attribute(handIns, roster).parties[0]?.handIns.at(-1)?.submission;
+
+  it('a new upload is the latest hand-in', () => {
+    const earlier = [upload('lovelaceada', 51, 1), upload('lovelaceada', 52, 2)];
+    expect(latestOf(...earlier, upload('kingada', 53, 1))).toBe('code-53');
+  });
+
+  it('an old upload does not overtake a correction that came by mail', () => {
+    const earlier = [upload('lovelaceada', 51, 1), handIn('ada')];
+    expect(latestOf(...earlier, upload('kingada', 51, 1))).toBe('hash-of-ada');
+  });
+});
+
+it('a report warns of Canvas files that may be those of groups', () => {
+  const roster = [
+    { id: 'ada', name: 'Lovelace, Ada', canvasId: '101' },
+    { id: 'jim', name: 'Gray, Jim', canvasId: '102' },
+  ];
+  const warningsFor = (name: string, students: readonly Student[]) =>
+    canvasGroupWarnings(
+      book({ roster: students, handIns: [handIn(name, { who: { name, canvasId: '101' } })] }),
+    );
+  expect(warningsFor('team1', roster)).toEqual([expect.stringContaining('team1 for ada')]);
+  expect(warningsFor('kingada', roster)).toEqual([]);
+  const grouped = roster.map((student) => ({ ...student, group: student.id }));
+  expect(warningsFor('team1', grouped)).toEqual([]);
+  expect(warningsFor('team1', roster.slice(0, 1))).toEqual([]);
 });

@@ -81,8 +81,9 @@ async function disputeOf(
     .map(({ handIn }) => handIn);
   // An earlier worksheet may have told two students of the roster apart.
   const namesakesOf = (one: HandIn) => (waiting.includes(one) ? claims.namesakesOf(one) : []);
-  const own = waiting.find(
-    ({ who, student }) => studentsNamed(who?.name ?? student, [], [self]).length > 0,
+  const lines = plan.lines ?? [self];
+  const own = waiting.find(({ who, student }) =>
+    lines.some((line) => studentsNamed(who?.name ?? student, [], [line]).length > 0),
   );
   return (
     disputeOver(plan, stored, { ...claims, namesakesOf }) ??

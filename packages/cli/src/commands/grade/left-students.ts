@@ -91,10 +91,14 @@ export async function sayFilesOfLeft(
     const [partner] = partners;
     const namesakes = namesakesOf(handIn).map(({ id }) => id);
     const who = `${idAndName(left)}, who has left the roster`;
+    const extension =
+      book.rubric.dueAt === undefined
+        ? ''
+        : ` If ${left.id} had an extension, give it to that student.`;
     const advice =
       partner === undefined
         ? `Write nobody into ${WHOSE}, or delete it with grade forget.`
-        : `To keep it for the group ${partner.group}, write ${partner.id} into ${WHOSE}.`;
+        : `To keep it for the group ${partner.group}, write ${partner.id} into ${WHOSE}.${extension}`;
     const holder = holderOfId(left, seen, roster);
     const doubt =
       holder && ` If ${holder.name} is the same student, write ${holder.id} into ${WHOSE}.`;

@@ -152,6 +152,7 @@ export async function writeRoundReports(
   const lab = labOfRound(round, options, desk);
   const {
     anonymised,
+    canvasGroupWarnings,
     capWarnings,
     changesSinceReports,
     earlierNameWarnings,
@@ -184,6 +185,7 @@ export async function writeRoundReports(
     ? []
     : [
         ...earlierNameWarnings(named),
+        ...canvasGroupWarnings(named),
         ...reusedIdWarnings(named, seen, await store.decisions(round)),
       ];
   for (const warning of [...capWarnings(named), ...ofNames])

@@ -1,7 +1,7 @@
 import type { Gradebook } from '@netsplit/grader';
 
 /** Warns of hand-ins that the rubric's due date cannot apply to. */
-export function timeWarnings({ students, rubric }: Gradebook): readonly string[] {
+export function timeWarnings({ students, rubric, isAnonymous }: Gradebook): readonly string[] {
   if (rubric.dueAt === undefined) return [];
   const untimed = students.flatMap(({ attempt }) =>
     attempt !== undefined && attempt.handIn.handedInAt === undefined ? [attempt.handIn] : [],
@@ -19,7 +19,8 @@ export function timeWarnings({ students, rubric }: Gradebook): readonly string[]
         localTime === undefined && isLate !== true && who?.canvasId === undefined,
     ),
   );
-  if (unknown.size > 0) {
+  // An anonymous gradebook does not say which hand-ins are of Canvas.
+  if (unknown.size > 0 && !isAnonymous) {
     warnings.push(
       `Hand-ins that count as in time, because their time is unknown: ${unknown.size}. Write their times into times.csv.`,
     );
