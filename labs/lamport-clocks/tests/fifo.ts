@@ -9,7 +9,7 @@ import {
 } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { FifoLinks } from '../contract.ts';
-import { arrivedInItsTurn, whatBecameOf } from './causes/first-attempt.ts';
+import { arrivedInItsTurn, refusedAndCounted, whatBecameOf } from './causes/first-attempt.ts';
 import { pausesTooLong, whatRetriesCarry } from './causes/retries.ts';
 
 const EQUAL_TEXTS =
@@ -87,11 +87,14 @@ export const fifoOrder = invariant<FifoLinks>(
       } else {
         const early = `${said} before '${due}', which was sent earlier`;
         const [arrival] = cluster.delivered(({ event }) => event === act.event);
-        const request = requestsOn(cluster, from, to).find(
-          ({ event }) => event === arrival?.sentBy,
-        );
-        const overtaken = requestsOn(cluster, from, to)[before.length];
-        const ignored = overtaken && arrivedInItsTurn(cluster, overtaken, act.event);
+        const [overtaken, ...later] = requestsOn(cluster, from, to).slice(before.length);
+        const place = later.findIndex(({ event }) => event === arrival?.sentBy);
+        const [previous, request] = [later[place - 1], later[place]];
+        const ignored =
+          (overtaken && arrivedInItsTurn(cluster, overtaken, act.event)) ??
+          (previous && request?.request.text === text
+            ? refusedAndCounted(cluster, previous, act.event)
+            : undefined);
         if (ignored !== undefined) report(`${early}. ${ignored.sentence}`, act, ignored.advice);
         else if (request?.request.text !== text) report(early);
         else

@@ -10,6 +10,8 @@ const SAME_NUMBER =
   'The receiver cannot tell this message from a copy. A link never uses a number twice: keep a count for each receiver, add 1, and store it. Keep it also when all texts are confirmed. The number of waiting texts will not do, because it shrinks. And `count ?? 0 + 1` needs brackets: `(count ?? 0) + 1`.';
 const PASSED_OVER =
   'Compare the number in that message with the one that the receiver waited for. Both ends have to begin with the same number. The sender counts for each receiver. The receiver counts for each sender, apart from the texts that it sends itself.';
+const COUNT_DELIVERIES =
+  'The receiver seems to have counted a text that it did not deliver. Change its count only when you deliver: a text that comes early leaves the count as it is, and so does a copy. If your code does that, compare the numbers in the two messages: each text of a link needs a number of its own.';
 const EARLY_AND_FORGOTTEN =
   'If the receiver keeps texts that come early: after each delivery, look for the next number among them, in a loop, and keep those behind the next gap. As texts, 10 sorts before 2. If it throws them away, it must not confirm them, and the sender has to keep each text until its own number is confirmed.';
 const CONFIRMED_EARLY =
@@ -124,4 +126,16 @@ function equalButForItsText(
   });
   const own = messages.find((message) => message.event === event);
   return messages.find((message) => message.event < event && message.rest === own?.rest)?.event;
+}
+
+/** Finds that an early text was refused before the text after it was delivered. So the receiver does not take every greater number. */
+export function refusedAndCounted(
+  cluster: Cluster<FifoLinks>,
+  { node: from, request: { to, text }, event }: RequestedAct<FifoLinks>,
+  overtakenAt: number,
+): StallCause<FifoLinks> | undefined {
+  const [at] = cluster.delivered((act) => act.node === to && act.sentBy === event);
+  if (at === undefined || at.event >= overtakenAt) return undefined;
+  const sentence = `${to} did not deliver '${text}' of ${from}, which came early at #${at.event}, and then it delivered the text after that one`;
+  return { sentence, at, advice: COUNT_DELIVERIES };
 }
