@@ -1,4 +1,4 @@
-// Part E: explains a wrong order of deliveries by a clock that broke its rules.
+// Part E: explains a wrong order of deliveries, or a stall, by a clock that broke its rules.
 
 import type { Cluster, StallCause } from '@netsplit/harness';
 import type { TotalOrderBroadcast } from '../../contract.ts';

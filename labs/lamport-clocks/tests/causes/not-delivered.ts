@@ -5,6 +5,7 @@ import type { NodeId } from '@netsplit/simulator';
 import type { CausalBroadcast, TotalOrderBroadcast } from '../../contract.ts';
 import type { Broadcasting } from '../broadcast.ts';
 import { vectorText } from '../vectors.ts';
+import { broadcastTimeTooSmall } from './broadcast-times.ts';
 import { withEarlyWord } from './early-word.ts';
 import { linksBypassed } from './link-misuse.ts';
 import { type Carried, handedOver, transmitted } from './payloads.ts';
@@ -42,7 +43,9 @@ export function ownNotDelivered({
 /** Finds the first broadcast of a process whose vector differs from what that process had delivered. */
 export function wrongVector(
   cluster: Cluster<CausalBroadcast>,
-): StallCause<CausalBroadcast> | undefined {
+):
+  | { readonly sentence: string; readonly at: Act<CausalBroadcast>; readonly advice: string }
+  | undefined {
   const { acts, nodes } = cluster;
   for (const from of nodes) {
     const peer = nodes.find((other) => other !== from) ?? from;
@@ -84,7 +87,7 @@ function wrongEntry(
   { acts, nodes }: Cluster<CausalBroadcast>,
   { act: { node: from, event }, payload }: Carried<CausalBroadcast>,
   number: number,
-): Omit<StallCause<CausalBroadcast>, 'at'> | undefined {
+): { readonly sentence: string; readonly advice: string } | undefined {
   // A process may send a broadcast later than it makes it. Its causes are those of the making.
   const made =
     acts.filter((act) => act.kind === 'requested' && act.node === from)[number - 1]?.event ?? event;
@@ -233,6 +236,8 @@ export function whyNotSettled(
     };
   }
   const settled = `${lacks}. No broadcast that it lacks has a smaller time, and it has heard something later from every other process`;
+  const tooSmall = broadcastTimeTooSmall(cluster);
+  if (tooSmall !== undefined) return { ...tooSmall, sentence: `${lacks}. ${tooSmall.sentence}` };
   const missed = missedLook(cluster, node, from, time) ?? tieDelivered(cluster, node, time);
   const cause =
     missed === undefined

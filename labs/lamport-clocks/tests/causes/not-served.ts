@@ -1,6 +1,6 @@
 // Explains why a request for the resource is not served.
 
-import type { Cluster, StallCause } from '@netsplit/harness';
+import type { Act, Cluster, StallCause } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Mutex } from '../../contract.ts';
 import { linkTimers } from '../../given.ts';
@@ -86,6 +86,14 @@ function notEntered(cluster: Cluster<Mutex>): Cause {
   if (first === undefined) return undefined;
   const { node } = first;
   const waits = `${node} waits with a request of time ${time}, and nobody is inside`;
+  if (time === 0) {
+    return {
+      sentence: `${waits}. It sent that request at #${first.sending.event}, before its clock had moved`,
+      at: first.sending,
+      advice:
+        'A request is an event: in onRequest, add 1 to the clock first. Then put that one time into the messages and into your own queue. With `this.time++` inside a message, the message gets the old time.',
+    };
+  }
   if (keepsAcknowledgements(cluster.acts)) {
     const missing = permissionMissing(
       cluster.acts,
@@ -105,6 +113,17 @@ function notEntered(cluster: Cluster<Mutex>): Cause {
       ({ payload }) => payload.kind === 'request' && payload.time === time,
     );
     if (told === undefined) return undefined;
+    const answer = transmitted(cluster.acts, silent.peer, node).findLast(
+      ({ act, payload }) => act.event >= told.act.event && payload.kind === 'acknowledge',
+    );
+    if (answer !== undefined && answer.payload.time <= time) {
+      return {
+        sentence: `${waits}. ${silent.peer} answered it at #${answer.act.event} with the time ${answer.payload.time}, which is not later`,
+        at: answer.act,
+        advice:
+          "Move the clock by IR2 first: take the greater of your time and the message's, and add 1. The acknowledgement carries the time of your clock, not the time of the request.",
+      };
+    }
     return {
       sentence: `${waits}. ${silent.peer} got that request at #${told.act.event}, and ${node} has heard nothing later than time ${time} from it`,
       at: told.act,
@@ -174,12 +193,12 @@ function releasesIn(carried: readonly Carried<Mutex>[]): readonly Carried<Mutex>
 function waitingAt(
   cluster: Cluster<Mutex>,
   node: NodeId,
-): readonly { readonly node: NodeId; readonly time: number }[] {
+): readonly { readonly node: NodeId; readonly time: number; readonly sending: Act<Mutex> }[] {
   const granted = cluster.outputs('entered').filter((act) => act.node === node).length;
   const peer = cluster.nodes.find((other) => other !== node);
   if (peer === undefined || granted >= requestsOf(cluster.acts, node).length) return [];
   const told = transmitted(cluster.acts, node, peer).filter(
     ({ payload }) => payload.kind === 'request',
   )[granted];
-  return told === undefined ? [] : [{ node, time: told.payload.time }];
+  return told === undefined ? [] : [{ node, time: told.payload.time, sending: told.act }];
 }

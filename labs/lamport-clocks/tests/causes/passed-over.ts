@@ -4,12 +4,12 @@ import type { Act, OutputAct } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Mutex } from '../../contract.ts';
 import { keepsAcknowledgements, permissionGiven } from './kept-acknowledgements.ts';
-import { handedOver } from './payloads.ts';
+import { handedOver, transmitted } from './payloads.ts';
 
 /** A program might take a request for dead after this time. */
 const LONG_MS = 1000;
 
-/** Finds a request of `other` that the entering process had got, that has a smaller time, and that was not released. */
+/** Finds a request of `other` that the entering process had got, that has a smaller time, and that was not released or was released too soon. */
 export function passedOver(
   acts: readonly Act<Mutex>[],
   entry: OutputAct<Mutex, 'entered'>,
@@ -22,6 +22,16 @@ export function passedOver(
     (act) =>
       act.kind === 'output' && act.output === 'left' && act.node === other && act.event <= event,
   );
+  const early = transmitted(acts, other, node).filter(({ payload }) => payload.kind === 'release')[
+    left.length
+  ];
+  if (early !== undefined && releases.length > left.length) {
+    return {
+      why: `${other} sent ${node} its release no. ${left.length + 1} at #${early.act.event}, and had not left for its request no. ${left.length + 1}`,
+      advice:
+        'Rule 3: a release lets the next process in. Send one for each request, and only when you leave: in onAlarm, when the time of the user is over.',
+    };
+  }
   const waiting = heard.filter(({ payload }) => payload.kind === 'request').slice(left.length);
   const [request] = waiting;
   if (request === undefined || request.payload.time >= data.time) return undefined;
