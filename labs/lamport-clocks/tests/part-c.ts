@@ -1,4 +1,10 @@
-import { clusterExploration, clusterProperty, labTest, linkFaults } from '@netsplit/harness';
+import {
+  clusterExploration,
+  clusterProperty,
+  explainedStops,
+  labTest,
+  linkFaults,
+} from '@netsplit/harness';
 import { oneWayCuts, partitions, requests, scene } from '@netsplit/harness';
 import type { Cluster, ClusterSpec, LabTest, Need, Subject } from '@netsplit/harness';
 import fc from 'fast-check';
@@ -8,6 +14,7 @@ import { acknowledgementsEnd } from './endless-acknowledgements.ts';
 import { blameEntryInACut } from './causes/entry-in-a-cut.ts';
 import { withFinding } from './causes/finding.ts';
 import { whatLetsItIn } from './causes/further-requests.ts';
+import { failedAsItLeft } from './causes/handler-errors.ts';
 import { USE_THE_LINKS } from './causes/link-misuse.ts';
 import {
   atMostOneInside,
@@ -409,7 +416,7 @@ async function expectAllServed(
 }
 
 export const partC: readonly LabTest[] = withOutputsExplained([
-  oneHearsFromAll,
+  ...explainedStops([oneHearsFromAll], failedAsItLeft),
   aTieIsBroken,
   eachProcessIsHeard,
   anOlderWordDoesNotCount,

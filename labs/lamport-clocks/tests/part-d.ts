@@ -1,4 +1,10 @@
-import { clusterExploration, clusterProperty, labTest, linkFaults } from '@netsplit/harness';
+import {
+  clusterExploration,
+  clusterProperty,
+  explainedStops,
+  labTest,
+  linkFaults,
+} from '@netsplit/harness';
 import { oneWayCuts, partitions, requests, scene } from '@netsplit/harness';
 import type {
   Cluster,
@@ -18,6 +24,7 @@ import { broadcastInvariant, expectNothingLost, textsDelivered } from './broadca
 import { undeliveredBroadcasts } from './broadcast.ts';
 import { withFinding } from './causes/finding.ts';
 import { whatFreesIt } from './causes/further-broadcast.ts';
+import { failedAfterAWrongVector } from './causes/handler-errors.ts';
 import { ignoredEntry } from './causes/ignored-entry.ts';
 import { USE_THE_LINKS } from './causes/link-misuse.ts';
 import { ownNotDelivered, whyHeldBack, wrongVector } from './causes/not-delivered.ts';
@@ -321,7 +328,7 @@ export async function everythingIsDelivered(
 
 export const partD: readonly LabTest[] = withOutputsExplained([
   ...vectorClocks,
-  anAnswerWaitsForItsQuestion,
+  ...explainedStops([anAnswerWaitsForItsQuestion], failedAfterAWrongVector),
   nobodyWaitsForWhatIsNoCause,
   broadcastsAreCausal,
   inEveryRun,
