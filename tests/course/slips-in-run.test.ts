@@ -58,6 +58,8 @@ test.each([
   ['const n = [1][0] < [[2]][0]', /< compared an object/],
   ['const counts = {}; counts.a += 1', /a first value/],
   ["'s2' in ['s2']", /in looked at the indexes of a list.*includes/],
+  ['for (const peer in this.peers) this.heard?.[peer]', /gave the indexes of a list.*for … of/],
+  ['[{ time: 2 }, { time: 1 }].sort()', /sort\(\) left a list of objects as it was.*a function/],
   ['0 / [].length', /the result was NaN.*divide 0 by 0/],
 ])('%s is a slip', async (expression, said) => {
   const slips = await slipsOf(expression);
@@ -72,6 +74,9 @@ test.each([
   '[9, 10].sort((a, b) => b - a), Float64Array.of(10, 9).sort()',
   'if (!this.id) [9, 10].sort()',
   "[][0] + 1 || 1, 'seen: ' + [][0], Math.max(...[]), Math.min(1, [][0] ?? 0)",
+  'for (const at in this.peers) this.peers[at]; for (const key in { a: 1 }); for (const at in []);',
+  'for (const at in [0, 1]) at; for (const at in this.peers) Number(at)',
+  '[{ time: 1 }].sort(), [{ toString: () => "b" }, { toString: () => "a" }].sort()',
   '[][5 % [].length]',
   "0 in ['s2'], 'kind' in ['s2'], 'kind' in { kind: 1 }",
   'class N { valueOf() { return 1; } } new N() < new N(); this.none?.list.has(this).length',

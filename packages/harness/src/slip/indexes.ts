@@ -1,7 +1,8 @@
 // A computed index that is negative or a fraction, or an item in place of an index. JavaScript throws no error for these.
 
-import { child, type SyntaxNode } from '../subject/syntax/syntax.ts';
+import { calledName, child, keyOf, nameOf, type SyntaxNode } from '../subject/syntax/syntax.ts';
 import { methodCall } from '../subject/syntax/members.ts';
+import { nodesIn } from '../subject/syntax/walk.ts';
 import { noting, type Suspect } from './slip.ts';
 
 /** How many of a method's first arguments are indexes. `at` is left out, because its users expect it to count from the end. */
@@ -13,6 +14,7 @@ const INDEXES = new Map([
 
 export function indexSuspects(node: SyntaxNode): readonly Suspect[] {
   if (node['operator'] === 'in') return itemForIndex(node);
+  if (node.type === 'ForInStatement') return indexForItem(node);
   const property = child(node, 'property');
   if (node['computed'] === true && property !== undefined && isQuotient(property))
     return [fractionAt(property)];
@@ -37,6 +39,25 @@ function itemForIndex(at: SyntaxNode): readonly Suspect[] {
         }
       : undefined;
   return [item, { value: right, slipOf }];
+}
+
+/** In Python, `for … in` gives the items of a list. A loop that indexes its list or makes a number means the indexes. */
+function indexForItem(at: SyntaxNode): readonly Suspect[] {
+  const [right, body] = [child(at, 'right'), child(at, 'body')];
+  if (right === undefined || body === undefined) return [];
+  const lastName = (node: SyntaxNode | undefined): string | undefined =>
+    node && (nameOf(node) ?? keyOf(node, 'property'));
+  const meansIndexes = nodesIn(body).some(
+    (node) =>
+      (node['computed'] === true && lastName(child(node, 'object')) === lastName(right)) ||
+      (node.type === 'UnaryExpression' && node['operator'] === '+') ||
+      ['Number', 'parseInt'].includes(calledName(node) ?? ''),
+  );
+  const slipOf = (list: unknown) =>
+    Array.isArray(list) && typeof list[0] === 'string'
+      ? { at, what: 'for … in gave the indexes of a list, not its items', cure: 'use for … of' }
+      : undefined;
+  return meansIndexes ? [] : [{ value: right, slipOf }];
 }
 
 /** A constant, `-count` or `...range`. */

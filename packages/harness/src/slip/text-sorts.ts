@@ -1,4 +1,4 @@
-// `sort()` without a function compares numbers as texts.
+// `sort()` without a function compares everything as texts.
 
 import { canBeWrapped } from '../lines/insertions.ts';
 import { child, type SyntaxNode } from '../subject/syntax/syntax.ts';
@@ -12,7 +12,9 @@ export function sortSuspects(node: SyntaxNode): readonly Suspect[] {
   // A typed array is no Array, and sorts numbers as numbers.
   const slipOf = (list: unknown) =>
     Array.isArray(list)
-      ? (disorderIn(list, method, at) ?? keyDisorderIn(list, method, at))
+      ? (disorderIn(list, method, at) ??
+        keyDisorderIn(list, method, at) ??
+        unsortedObjects(list, method, at))
       : undefined;
   return [{ value: node, slipOf }];
 }
@@ -34,6 +36,23 @@ function disorderIn(list: readonly unknown[], method: string, at: SyntaxNode): S
     cure: `write ${method}((a, b) => ${numberOf('a')} - ${numberOf('b')})`,
   };
 }
+
+function unsortedObjects(
+  list: readonly unknown[],
+  method: string,
+  at: SyntaxNode,
+): Slip | undefined {
+  const isPlain = (item: unknown): boolean =>
+    typeof item === 'object' && item !== null && textOf(item) === '[object Object]';
+  if (list.length < 2 || !list.every(isPlain)) return undefined;
+  return {
+    at,
+    what: `${method}() left a list of objects as it was, because it compares them as texts`,
+    cure: `give it a function that compares their fields, such as ${method}((a, b) => a.time - b.time)`,
+  };
+}
+
+const textOf = (item: { toString(): string }): string => item.toString();
 
 function isNumeric(value: unknown): boolean {
   return typeof value === 'number' || (typeof value === 'string' && /^-?\d+$/.test(value));
