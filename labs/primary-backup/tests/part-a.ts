@@ -1,9 +1,7 @@
 // Part A: one service decides which server is primary, and which is backup.
 
 import {
-  clusterProperty,
   crashes,
-  labTest,
   type LabTest,
   linkFaults,
   oneWayCuts,
@@ -37,6 +35,7 @@ import {
   expectOwnClock,
 } from './part-a/patience.ts';
 import { viewRules } from './view-rules.ts';
+import { example, property } from './test-kinds.ts';
 
 const invariants = viewRules;
 const reading = { work: 'liskov-cowling-2012', section: '4.2 View Changes' };
@@ -44,7 +43,7 @@ const reading = { work: 'liskov-cowling-2012', section: '4.2 View Changes' };
 /** Long enough for several new views, if something caused them. */
 const A_WHILE_MS = 3 * NEXT_VIEW_WITHIN_MS;
 
-const theFirstServerIsPrimary = labTest<PrimaryBackup>({
+const theFirstServerIsPrimary = example({
   id: 'A1',
   title: 'the first server that pings is the primary, and the next one is its backup',
   reading,
@@ -69,7 +68,7 @@ const theFirstServerIsPrimary = labTest<PrimaryBackup>({
   },
 });
 
-const theBackupTakesOver = labTest<PrimaryBackup>({
+const theBackupTakesOver = example({
   id: 'A2',
   title:
     'when the primary is silent, its backup becomes primary, and an idle server becomes backup',
@@ -98,7 +97,7 @@ const theBackupTakesOver = labTest<PrimaryBackup>({
   },
 });
 
-const aDeadBackupIsReplaced = labTest<PrimaryBackup>({
+const aDeadBackupIsReplaced = example({
   id: 'A3',
   title: 'a backup that is silent is replaced, and not by a server that is silent, too',
   reading,
@@ -122,7 +121,7 @@ const aDeadBackupIsReplaced = labTest<PrimaryBackup>({
   },
 });
 
-const theOldPrimaryComesBack = labTest<PrimaryBackup>({
+const theOldPrimaryComesBack = example({
   id: 'A4',
   title: 'a primary that was only cut off comes back as a backup',
   reading,
@@ -138,7 +137,7 @@ const theOldPrimaryComesBack = labTest<PrimaryBackup>({
   },
 });
 
-const aViewWaitsForItsPrimary = labTest<PrimaryBackup>({
+const aViewWaitsForItsPrimary = example({
   id: 'A5',
   title: 'a view does not end before its primary has acknowledged it',
   reading: { work: 'liskov-cowling-2012', section: '4.2 View Changes' },
@@ -186,7 +185,7 @@ const aViewWaitsForItsPrimary = labTest<PrimaryBackup>({
   },
 });
 
-const anIdleServerIsNeverPrimary = labTest<PrimaryBackup>({
+const anIdleServerIsNeverPrimary = example({
   id: 'A6',
   title: 'when the primary and its backup are gone, no idle server takes their place',
   reading,
@@ -235,7 +234,7 @@ const anIdleServerIsNeverPrimary = labTest<PrimaryBackup>({
   },
 });
 
-const aRestartIsADeath = labTest<PrimaryBackup>({
+const aRestartIsADeath = example({
   id: 'A7',
   title: 'a server that restarts between two pings has lost its place',
   reading,
@@ -276,7 +275,7 @@ const aRestartIsADeath = labTest<PrimaryBackup>({
   },
 });
 
-const pingsAreFew = labTest<PrimaryBackup>({
+const pingsAreFew = example({
   id: 'A8',
   title: 'while nothing fails, views do not change, and a server pings once in each interval',
   reading,
@@ -311,7 +310,7 @@ const pingsAreFew = labTest<PrimaryBackup>({
   },
 });
 
-const inAllWeather = clusterProperty<PrimaryBackup>({
+const inAllWeather = property({
   id: 'A9',
   title: 'whatever is lost, cut and crashed, views keep their rules',
   reading: { work: 'liskov-cowling-2012', section: '4.2 View Changes' },
@@ -345,7 +344,7 @@ const inAllWeather = clusterProperty<PrimaryBackup>({
   needs: [aPrimaryWasCutOff, aBackupTookOver, aServerCameBack],
 });
 
-const theSilentReturn = labTest<PrimaryBackup>({
+const theSilentReturn = example({
   id: 'A11',
   title: 'views go on when a silent primary that nobody could replace is heard again',
   reading,

@@ -1,8 +1,7 @@
 // Part B: a primary that serves, and a backup that can take its place at any moment.
 
-import { labTest, type LabTest } from '@netsplit/harness';
+import type { LabTest } from '@netsplit/harness';
 
-import type { PrimaryBackup } from '../contract.ts';
 import { PING_EVERY_MS, VIEW_SERVICE } from '../given.ts';
 import { answerTo, append, done, expectValue, get, put, Workers } from './clients.ts';
 import { leaveTimeToCopy, withReadyBackup } from './copy.ts';
@@ -20,12 +19,13 @@ import {
   settleAs,
 } from './service.ts';
 import { aPromotedBackupHasTheState, viewRules } from './view-rules.ts';
+import { example } from './test-kinds.ts';
 
 export const invariants = [...viewRules, aPromotedBackupHasTheState];
 
 const reading = { work: 'vanrenesse-schneider-2004', section: 'Primary/Backup Protocols' };
 
-const oneServerServes = labTest<PrimaryBackup>({
+const oneServerServes = example({
   id: 'B1',
   title: 'a client writes, appends and reads, with one server',
   reading,
@@ -43,7 +43,7 @@ const oneServerServes = labTest<PrimaryBackup>({
   },
 });
 
-const theBackupHasItAll = labTest<PrimaryBackup>({
+const theBackupHasItAll = example({
   id: 'B2',
   title: 'a backup that takes over has what was written before it joined, and since',
   reading,
@@ -67,7 +67,7 @@ const theBackupHasItAll = labTest<PrimaryBackup>({
   },
 });
 
-const oneAfterTheOther = labTest<PrimaryBackup>({
+const oneAfterTheOther = example({
   id: 'B3',
   title: 'first the backup fails, then the primary: a third server has it all',
   reading,
@@ -91,7 +91,7 @@ const oneAfterTheOther = labTest<PrimaryBackup>({
   },
 });
 
-const nobodyServesWithoutTheData = labTest<PrimaryBackup>({
+const nobodyServesWithoutTheData = example({
   id: 'B4',
   title: 'when all servers with the data are gone, nobody answers',
   reading,
@@ -143,7 +143,7 @@ const REPEATED_WHILE_WAITING =
   'The append of b took effect more than once, and it was answered before s1 crashed. Its confirmation was slow, so c1 or s1 sent it again. ' +
   'The primary has to recognise a retry by its client and number, also while that command still waits in its queue. The backup performs a forwarded command once, and only confirms a copy. The client keeps the number when it retries.';
 
-const theBackupHasItFirst = labTest<PrimaryBackup>({
+const theBackupHasItFirst = example({
   id: 'B5',
   title: 'what a client was told is at the backup, whenever the primary crashes',
   reading,
@@ -191,7 +191,7 @@ const theBackupHasItFirst = labTest<PrimaryBackup>({
   },
 });
 
-const onceAcrossAFailOver = labTest<PrimaryBackup>({
+const onceAcrossAFailOver = example({
   id: 'B6',
   title: 'a command whose answer was lost with the primary takes effect once',
   reading: { work: 'lee-2015', section: 'completion record durability' },
@@ -228,7 +228,7 @@ const onceAcrossAFailOver = labTest<PrimaryBackup>({
   },
 });
 
-const theDeposedIsSilent = labTest<PrimaryBackup>({
+const theDeposedIsSilent = example({
   id: 'B7',
   title: 'a deposed primary that still has clients answers none of them',
   reading,
@@ -270,7 +270,7 @@ const theDeposedIsSilent = labTest<PrimaryBackup>({
   },
 });
 
-const anEmptyServerIsNoBackup = labTest<PrimaryBackup>({
+const anEmptyServerIsNoBackup = example({
   id: 'B8',
   title: 'a server that restarts between two pings serves nobody from its empty store',
   reading,
@@ -318,7 +318,7 @@ const anEmptyServerIsNoBackup = labTest<PrimaryBackup>({
   },
 });
 
-const clientsKnowThePrimary = labTest<PrimaryBackup>({
+const clientsKnowThePrimary = example({
   id: 'B9',
   title: 'a client asks for the view when it has to, and not for each command',
   reading,
@@ -340,7 +340,7 @@ const clientsKnowThePrimary = labTest<PrimaryBackup>({
   },
 });
 
-const bothHaveTheSame = labTest<PrimaryBackup>({
+const bothHaveTheSame = example({
   id: 'B10',
   title: 'three busy clients write to the same keys: primary and backup have the same in the end',
   reading,
@@ -382,7 +382,7 @@ const bothHaveTheSame = labTest<PrimaryBackup>({
   },
 });
 
-const aBackupCopiesAnew = labTest<PrimaryBackup>({
+const aBackupCopiesAnew = example({
   id: 'B16',
   title: 'a backup that was cut off copies everything again, and a late copy undoes nothing',
   reading,

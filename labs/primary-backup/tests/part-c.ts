@@ -1,6 +1,6 @@
 // Part C: a chain of servers. Writes go in at its head, and reads come out at its tail.
 
-import { explained, labTest, type LabTest, type Subject } from '@netsplit/harness';
+import { explained, type LabTest, type Subject } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { PrimaryBackup } from '../contract.ts';
 import { DEAD_AFTER_MS, MASTER, PING_EVERY_MS } from '../given.ts';
@@ -13,6 +13,7 @@ import { expectedReadMs, expectedUpdateMs, measuredMs } from './part-c/latency.t
 import type { Asked, Service } from './service.ts';
 import { told } from './told.ts';
 import { wrongServer } from './causes/wrong-server.ts';
+import { example } from './test-kinds.ts';
 
 const invariants = chainRules;
 const work = 'vanrenesse-schneider-2004';
@@ -22,7 +23,7 @@ const failures = { work, section: '3.2, Coping with Server Failures' };
 /** The time that one message takes, unless a test sets another one, as C2 does. */
 const MESSAGE_MS = 5;
 
-const aChainServes = labTest<PrimaryBackup>({
+const aChainServes = example({
   id: 'C1',
   title: 'a client writes, appends and reads, with a chain of one server and of three',
   reading: protocol,
@@ -49,7 +50,7 @@ const aChainServes = labTest<PrimaryBackup>({
   },
 });
 
-const oneWayThrough = labTest<PrimaryBackup>({
+const oneWayThrough = example({
   id: 'C2',
   title: 'a write takes the time of one way through the chain, and a read that of its tail',
   reading: { work, section: '5.1, Single Chain, No Failures' },
@@ -74,7 +75,7 @@ const oneWayThrough = labTest<PrimaryBackup>({
   },
 });
 
-const theTailDecides = labTest<PrimaryBackup>({
+const theTailDecides = example({
   id: 'C3',
   title: 'a write counts when it is at the tail, and not before',
   reading: protocol,
@@ -116,7 +117,7 @@ const theTailDecides = labTest<PrimaryBackup>({
   },
 });
 
-const theHeadFails = labTest<PrimaryBackup>({
+const theHeadFails = example({
   id: 'C4',
   title: 'the head fails: its writes are kept, and a copy of one takes effect once',
   reading: failures,
@@ -137,7 +138,7 @@ const theHeadFails = labTest<PrimaryBackup>({
   },
 });
 
-const theMiddleFails = labTest<PrimaryBackup>({
+const theMiddleFails = example({
   id: 'C5',
   title: 'a server in the middle fails with writes that it has not passed on',
   reading: failures,
@@ -231,7 +232,7 @@ async function confirmOneOfTwo(subject: Subject<PrimaryBackup>, loss: Loss): Pro
   await expectValue(cluster, 'c1', 'y', 'c', `c2 was told so. At first, ${lost}`, () => advice);
 }
 
-const noGaps = labTest<PrimaryBackup>({
+const noGaps = example({
   id: 'C6',
   title: 'a write that is lost between two servers comes before those that were not',
   reading: protocol,
@@ -256,7 +257,7 @@ const noGaps = labTest<PrimaryBackup>({
   },
 });
 
-const theTailFails = labTest<PrimaryBackup>({
+const theTailFails = example({
   id: 'C7',
   title: 'the tail fails: the server before it answers what is under way',
   reading: failures,
@@ -279,7 +280,7 @@ const theTailFails = labTest<PrimaryBackup>({
   },
 });
 
-const aNewTailCatchesUp = labTest<PrimaryBackup>({
+const aNewTailCatchesUp = example({
   id: 'C8',
   title: 'a new tail has what was written before it came, and since',
   reading: { work, section: '3.2, Extending a Chain' },
@@ -331,7 +332,7 @@ async function comeBackWithAWrite(subject: Subject<PrimaryBackup>): Promise<void
   expectLinearizable(cluster);
 }
 
-const eachPlaceHasItsCopy = labTest<PrimaryBackup>({
+const eachPlaceHasItsCopy = example({
   id: 'C9',
   title: 'a new tail copies what clients were answered, and heeds no copy for an earlier place',
   reading: { work, section: '3.2, Extending a Chain' },
@@ -375,7 +376,7 @@ const eachPlaceHasItsCopy = labTest<PrimaryBackup>({
   },
 });
 
-const nobodyServesWithoutTheState = labTest<PrimaryBackup>({
+const nobodyServesWithoutTheState = example({
   id: 'C10',
   title: 'when all servers with the state are gone, nobody answers',
   reading: failures,
@@ -407,7 +408,7 @@ const nobodyServesWithoutTheState = labTest<PrimaryBackup>({
   },
 });
 
-const theDeposedTailIsSilent = labTest<PrimaryBackup>({
+const theDeposedTailIsSilent = example({
   id: 'C11',
   title: 'a tail that was replaced and still has a client gives it no old values',
   reading: { work: 'lampson-1996', section: 'leases' },
@@ -476,7 +477,7 @@ async function replaceAfterANewChain(subject: Subject<PrimaryBackup>): Promise<v
   );
 }
 
-const recoveryIsShort = labTest<PrimaryBackup>({
+const recoveryIsShort = example({
   id: 'C12',
   title: 'once a failure is noticed, it delays a client by two messages at the most',
   reading: { work, section: '4, Primary/Backup Protocols' },

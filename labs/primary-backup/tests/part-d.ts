@@ -1,14 +1,6 @@
 // Part D: a register that clients read and write at a majority of the servers, without anybody in charge.
 
-import {
-  clusterProperty,
-  type ClusterSpec,
-  labTest,
-  type LabTest,
-  type Need,
-  scene,
-  type Subject,
-} from '@netsplit/harness';
+import { type ClusterSpec, type LabTest, type Need, scene, type Subject } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { PrimaryBackup } from '../contract.ts';
 import { answerTo, done, expectValue, get, put } from './clients.ts';
@@ -16,6 +8,7 @@ import { expectLinearizable } from './history.ts';
 import { MANY_EVENTS, OVER_A_MINUTE_MS } from './long-runs.ts';
 import type { Service } from './service.ts';
 import { cutsOf, readsAndWritesTo } from './weather.ts';
+import { example, property } from './test-kinds.ts';
 
 const work = 'attiya-1995';
 const reading = { work, section: 'the unbounded emulator' };
@@ -53,7 +46,7 @@ function cutFrom(cluster: Service, client: NodeId, reached: readonly NodeId[]): 
   }
 }
 
-const writesAndReads = labTest<PrimaryBackup>({
+const writesAndReads = example({
   id: 'D1',
   title: 'a client writes and reads, with one server, three and five',
   reading,
@@ -74,7 +67,7 @@ const writesAndReads = labTest<PrimaryBackup>({
   },
 });
 
-const aMajorityIsEnough = labTest<PrimaryBackup>({
+const aMajorityIsEnough = example({
   id: 'D2',
   title: 'a majority of the servers is enough, and fewer are not',
   reading,
@@ -125,7 +118,7 @@ async function readAcrossRetries(subject: Subject<PrimaryBackup>): Promise<void>
   );
 }
 
-const majoritiesMeet = labTest<PrimaryBackup>({
+const majoritiesMeet = example({
   id: 'D3',
   title: 'a reader finds the latest value, whichever majority it asks',
   reading,
@@ -158,7 +151,7 @@ const majoritiesMeet = labTest<PrimaryBackup>({
   },
 });
 
-const everyWriterAsksFirst = labTest<PrimaryBackup>({
+const everyWriterAsksFirst = example({
   id: 'D4',
   title: 'a client that writes for the first time overwrites what others wrote often',
   reading,
@@ -185,7 +178,7 @@ const everyWriterAsksFirst = labTest<PrimaryBackup>({
   },
 });
 
-const aReadWritesBack = labTest<PrimaryBackup>({
+const aReadWritesBack = example({
   id: 'D5',
   title: 'what a client has read, no later reader misses',
   reading,
@@ -228,7 +221,7 @@ async function expectWrittenBack(
   expectLinearizable(cluster);
 }
 
-const lateAnswersDoNotCount = labTest<PrimaryBackup>({
+const lateAnswersDoNotCount = example({
   id: 'D6',
   title: 'an answer to the first question is none to the second',
   reading,
@@ -275,7 +268,7 @@ const aServerWasCutOff: Need<PrimaryBackup> = {
   when: (cluster) => cluster.acts.some((act) => act.kind === 'dropped' && act.why === 'cut'),
 };
 
-const linearizable = clusterProperty<PrimaryBackup>({
+const linearizable = property({
   id: 'D7',
   title:
     'whatever is lost and cut: clients are answered as by one server, and all of them in the end',

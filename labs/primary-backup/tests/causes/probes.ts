@@ -1,7 +1,8 @@
 // One run may fit several mistakes. After a failure, smaller scenes tell them apart.
 
-import { LabFailure, labTest, type LabTest, type Subject } from '@netsplit/harness';
+import { LabFailure, type LabTest, type Subject } from '@netsplit/harness';
 import type { PrimaryBackup } from '../../contract.ts';
+import { example } from '../test-kinds.ts';
 
 /** A scene that only one of the mistakes fails. */
 export interface Probe {
@@ -26,7 +27,7 @@ export function withProbes(
       if (!guesses.includes(violation.advice ?? '')) throw thrown;
       const { seed, maxEvents } = options;
       for (const { run: scene, sentence, advice } of probes) {
-        const failure = await labTest<PrimaryBackup>({ title: test.title, run: scene })
+        const failure = await example({ title: test.title, run: scene })
           .run(subject, { seed, maxEvents, runs: 1 })
           .catch((error: unknown) => error);
         if (!(failure instanceof LabFailure) || failure.violation.kind !== violation.kind) continue;

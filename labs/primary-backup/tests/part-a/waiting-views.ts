@@ -1,11 +1,12 @@
 // Part A: something calls for the next view, and the present one has to stay.
 
-import { labTest, type LabTest, type Subject } from '@netsplit/harness';
+import type { LabTest, Subject } from '@netsplit/harness';
 import type { PrimaryBackup } from '../../contract.ts';
 import { PING_EVERY_MS, VIEW_SERVICE } from '../../given.ts';
 import { withReadyBackup } from '../copy.ts';
 import { NEXT_VIEW_WITHIN_MS, reachView, service, type Service, toldView } from '../service.ts';
 import { viewRules as invariants } from '../view-rules.ts';
+import { example } from '../test-kinds.ts';
 
 const reading = { work: 'liskov-cowling-2012', section: '4.2 View Changes' };
 
@@ -24,7 +25,7 @@ async function expectFirstViewStays(cluster: Service, why: string, advice: strin
   cluster.expect(next === undefined, `${why}. Yet ${toldView(next)} begins`, next, advice);
 }
 
-const nobodyTakesOver = labTest<PrimaryBackup>({
+const nobodyTakesOver = example({
   id: 'A12',
   title: 'a primary without a backup is silent or has restarted: its view stays',
   reading,
@@ -68,7 +69,7 @@ function deafen(cluster: Service, server: string): void {
 }
 
 /** The rules of views fail these scenes if a view follows the one that its primary has not heard of. */
-const nothingSparesTheAcknowledgement = labTest<PrimaryBackup>({
+const nothingSparesTheAcknowledgement = example({
   id: 'A13',
   title: 'a view waits for its acknowledgement, also after a promotion or a restart',
   reading,

@@ -1,12 +1,13 @@
 // Part B: a clock neither dates the messages of another node nor numbers commands.
 
-import { labTest, type Subject } from '@netsplit/harness';
+import type { Subject } from '@netsplit/harness';
 import type { PrimaryBackup } from '../../contract.ts';
 import { answerTo, append, done, expectValue, put } from '../clients.ts';
 import { withReadyBackup } from '../copy.ts';
 import { pairOfB } from '../pair.ts';
 import { invariants } from '../part-b.ts';
 import { outlastALease } from './leases.ts';
+import { example } from '../test-kinds.ts';
 
 /** Several commands fit into one millisecond. */
 const MESSAGE_MS = 0.0625;
@@ -28,7 +29,7 @@ async function writeQuickly(subject: Subject<PrimaryBackup>): Promise<void> {
   }
 }
 
-export const clocks = labTest<PrimaryBackup>({
+export const clocks = example({
   id: 'B55',
   title: 'the store works when clocks differ by a minute, and on a very fast network',
   reading: pairOfB.reading,

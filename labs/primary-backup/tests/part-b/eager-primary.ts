@@ -1,16 +1,16 @@
 // Part B: a primary may perform a write before its backup has it. Such a write must not show, and must leave no trace if it is lost.
 
-import { labTest, type LabTest } from '@netsplit/harness';
-import type { PrimaryBackup } from '../../contract.ts';
+import type { LabTest } from '@netsplit/harness';
 import { PING_EVERY_MS, VIEW_SERVICE } from '../../given.ts';
 import { answerTo, append, done, expectValue, get, put } from '../clients.ts';
 import { expectLinearizable } from '../history.ts';
 import { both, join, pairOfB } from '../pair.ts';
 import { cutOff, reachView } from '../service.ts';
+import { example } from '../test-kinds.ts';
 
 const { reading } = pairOfB;
 
-const readBeforeAWrite = labTest<PrimaryBackup>({
+const readBeforeAWrite = example({
   id: 'B56',
   title: 'a read that the backup confirms shows no later write that the backup lacks',
   reading,
@@ -44,7 +44,7 @@ const readBeforeAWrite = labTest<PrimaryBackup>({
 
 const WRITERS = ['c1', 'c2'];
 
-const aheadOfTheCopy = labTest<PrimaryBackup>({
+const aheadOfTheCopy = example({
   id: 'B57',
   title: 'a former primary keeps neither the numbers nor the answers of its unconfirmed writes',
   reading,

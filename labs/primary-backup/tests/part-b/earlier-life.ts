@@ -1,11 +1,12 @@
 // Pings from before a restart arrive after those of the new life.
 
-import { labTest, type LabTest, type Subject } from '@netsplit/harness';
+import type { LabTest, Subject } from '@netsplit/harness';
 import type { PrimaryBackup } from '../../contract.ts';
 import { PING_EVERY_MS, VIEW_SERVICE } from '../../given.ts';
 import { done, expectValue, put } from '../clients.ts';
 import { latestView, NEXT_VIEW_WITHIN_MS, primaryAndBackup, toldView } from '../service.ts';
 import { viewRules as invariants } from '../view-rules.ts';
+import { example } from '../test-kinds.ts';
 
 /** Long enough for both servers to restart in turn, and to copy the state. */
 const LATE_MS = 4 * NEXT_VIEW_WITHIN_MS;
@@ -77,7 +78,7 @@ async function afterOnePing(subject: Subject<PrimaryBackup>): Promise<void> {
   );
 }
 
-export const earlierLife: LabTest = labTest<PrimaryBackup>({
+export const earlierLife: LabTest = example({
   id: 'B58',
   title: 'a late ping from before a restart does not cost a server its new part',
   reading: { work: 'liskov-cowling-2012', section: '4.2 View Changes' },

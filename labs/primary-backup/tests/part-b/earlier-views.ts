@@ -1,6 +1,6 @@
 // Part B: messages and knowledge of an earlier view must not count in a later one.
 
-import { labTest, type LabTest, type Subject } from '@netsplit/harness';
+import type { LabTest, Subject } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { PrimaryBackup } from '../../contract.ts';
 import { PING_EVERY_MS, VIEW_SERVICE } from '../../given.ts';
@@ -20,6 +20,7 @@ import {
 } from '../service.ts';
 import { explained } from '../causes/explained.ts';
 import { stuckCommand } from '../causes/stall-advice.ts';
+import { example } from '../test-kinds.ts';
 
 const reading = { work: 'vanrenesse-schneider-2004', section: 'Primary/Backup Protocols' };
 
@@ -64,7 +65,7 @@ async function releaseAndCrash(cluster: Service): Promise<void> {
   expectLinearizable(cluster);
 }
 
-const eachBackupCopies = labTest<PrimaryBackup>({
+const eachBackupCopies = example({
   id: 'B19',
   title: 'a new backup does not take over because the backup before it had the state',
   reading,
@@ -141,7 +142,7 @@ async function forwardLateToTheSamePair(subject: Subject<PrimaryBackup>): Promis
   await expectValue(cluster, 'c1', 'x', 'ab', why, () => SAME_PAIR);
 }
 
-const lateConfirmation = labTest<PrimaryBackup>({
+const lateConfirmation = example({
   id: 'B20',
   title:
     'a confirmation or a forwarded command of an earlier view does not count for a later write',
@@ -166,7 +167,7 @@ const lateConfirmation = labTest<PrimaryBackup>({
   },
 });
 
-const lateState = labTest<PrimaryBackup>({
+const lateState = example({
   id: 'B21',
   title: 'a copy of the state from an earlier view undoes nothing',
   reading,
@@ -245,7 +246,7 @@ async function restartAsBackup(
   );
 }
 
-const earlierLife = labTest<PrimaryBackup>({
+const earlierLife = example({
   id: 'B22',
   title: 'a server that has restarted does not act as the primary or backup of an old view',
   reading,

@@ -1,6 +1,6 @@
 // Part B: a server was the backup of an earlier view, and must not vouch for the values of that view.
 
-import { labTest, type Subject } from '@netsplit/harness';
+import type { Subject } from '@netsplit/harness';
 import type { PrimaryBackup } from '../../contract.ts';
 import { VIEW_SERVICE } from '../../given.ts';
 import { done, get, put } from '../clients.ts';
@@ -8,6 +8,7 @@ import { withReadyBackup } from '../copy.ts';
 import { both, join, pairOfB } from '../pair.ts';
 import { invariants } from '../part-b.ts';
 import { cutOff, NEXT_VIEW_WITHIN_MS, reachView, type Service } from '../service.ts';
+import { example } from '../test-kinds.ts';
 
 const BACKUP_IS_SILENT =
   'A backup answers no client, not even a read: it cannot know whether the primary has gone on without it.';
@@ -77,7 +78,7 @@ async function askTheBackupOfAnother(subject: Subject<PrimaryBackup>): Promise<v
   );
 }
 
-export const formerBackups = labTest<PrimaryBackup>({
+export const formerBackups = example({
   id: 'B50',
   title: 'the backup of an earlier view neither answers nor confirms a read',
   reading: pairOfB.reading,

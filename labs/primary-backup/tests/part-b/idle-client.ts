@@ -1,14 +1,13 @@
-import { labTest } from '@netsplit/harness';
-import type { PrimaryBackup } from '../../contract.ts';
 import { DEAD_AFTER_MS, VIEW_SERVICE } from '../../given.ts';
 import { done, put } from '../clients.ts';
 import { primaryAndBackup } from '../service.ts';
 import { stopsBackingOff } from '../several-parts/growing-waits.ts';
 import { storeOfB } from '../stores.ts';
+import { example } from '../test-kinds.ts';
 
 const COMMANDS = 5;
 
-export const idleClient = labTest<PrimaryBackup>({
+export const idleClient = example({
   id: 'B25',
   title: 'a client does not ask for the view after each answer, and limits its back-off',
   reading: { work: 'vanrenesse-schneider-2004', section: 'Primary/Backup Protocols' },

@@ -1,7 +1,6 @@
 // Part B: something goes wrong just before or after a new backup copies the state.
 
-import { labTest, type LabTest } from '@netsplit/harness';
-import type { PrimaryBackup } from '../../contract.ts';
+import type { LabTest } from '@netsplit/harness';
 import { PING_EVERY_MS, ROUND_TRIP_MS, VIEW_SERVICE } from '../../given.ts';
 import { answerTo, append, done, expectValue, get, put } from '../clients.ts';
 import { expectLinearizable } from '../history.ts';
@@ -9,6 +8,7 @@ import { both, join, pairOfB } from '../pair.ts';
 import { cutOff, NEXT_VIEW_WITHIN_MS, reachView, type Service } from '../service.ts';
 import { repeatARead } from '../several-parts/lost-answers.ts';
 import { expectAnswer } from '../stores.ts';
+import { example } from '../test-kinds.ts';
 
 const { reading } = pairOfB;
 
@@ -20,7 +20,7 @@ async function beginWithoutCopy(cluster: Service): Promise<void> {
   await cluster.runFor(6 * PING_EVERY_MS);
 }
 
-const crashBeforeTheCopy = labTest<PrimaryBackup>({
+const crashBeforeTheCopy = example({
   id: 'B41',
   title: 'a backup that crashes before it has the state loses its part',
   reading,
@@ -36,7 +36,7 @@ const crashBeforeTheCopy = labTest<PrimaryBackup>({
   },
 });
 
-const sameNameAgain = labTest<PrimaryBackup>({
+const sameNameAgain = example({
   id: 'B42',
   title: 'a backup without the state does not take over, whether it or its primary has restarted',
   reading,
@@ -68,7 +68,7 @@ const sameNameAgain = labTest<PrimaryBackup>({
   },
 });
 
-const pingFromBeforeTheCopy = labTest<PrimaryBackup>({
+const pingFromBeforeTheCopy = example({
   id: 'B43',
   title: 'a late ping from before the copy does not keep the backup from taking over',
   reading,
@@ -96,7 +96,7 @@ const pingFromBeforeTheCopy = labTest<PrimaryBackup>({
   },
 });
 
-const resultsAreCopied = labTest<PrimaryBackup>({
+const resultsAreCopied = example({
   id: 'B44',
   title: 'a backup that takes over has the result of a write or read whose answer was lost',
   reading: { work: 'lee-2015', section: 'completion record durability' },
@@ -120,7 +120,7 @@ const resultsAreCopied = labTest<PrimaryBackup>({
   },
 });
 
-const gapOfAnEarlierView = labTest<PrimaryBackup>({
+const gapOfAnEarlierView = example({
   id: 'B45',
   title: 'a backup that returns drops the commands that waited behind a gap',
   reading,
@@ -153,7 +153,7 @@ const gapOfAnEarlierView = labTest<PrimaryBackup>({
   },
 });
 
-const manyViews = labTest<PrimaryBackup>({
+const manyViews = example({
   id: 'B46',
   title: 'servers and clients follow more than ten views',
   reading,

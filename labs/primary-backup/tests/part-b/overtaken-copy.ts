@@ -1,10 +1,11 @@
 // Part B: a forwarded command may reach a new backup before the state does.
 
-import { labTest, type LabTest, type Subject } from '@netsplit/harness';
+import type { LabTest, Subject } from '@netsplit/harness';
 import type { PrimaryBackup } from '../../contract.ts';
 import { PING_EVERY_MS } from '../../given.ts';
 import { answerTo, done, expectValue, get, put } from '../clients.ts';
 import { join, pairOfB } from '../pair.ts';
+import { example } from '../test-kinds.ts';
 
 const LINK = { from: 's1', to: 's2' };
 
@@ -47,7 +48,7 @@ async function overtakeTheCopy(subject: Subject<PrimaryBackup>, nth: number): Pr
   );
 }
 
-export const overtakenCopy: LabTest = labTest<PrimaryBackup>({
+export const overtakenCopy: LabTest = example({
   id: 'B67',
   title: 'a write that overtakes the copy of the state is not lost',
   reading: pairOfB.reading,

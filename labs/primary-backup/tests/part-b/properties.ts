@@ -1,13 +1,6 @@
 // Part B on random clusters: whatever fails, clients cannot tell the service from one server.
 
-import {
-  clusterProperty,
-  crashes,
-  labTest,
-  type LabTest,
-  restartLoops,
-  scene,
-} from '@netsplit/harness';
+import { crashes, type LabTest, restartLoops, scene } from '@netsplit/harness';
 import type { PrimaryBackup } from '../../contract.ts';
 import { PING_EVERY_MS, VIEW_SERVICE } from '../../given.ts';
 import { append, get, Workers } from '../clients.ts';
@@ -23,6 +16,7 @@ import { latestView, NEXT_VIEW_WITHIN_MS, service, settleAs } from '../service.t
 import { firstUnanswered } from '../causes/stall.ts';
 import { aPromotedBackupHasTheState, viewRules } from '../view-rules.ts';
 import { commandsTo, cutsOf } from '../weather.ts';
+import { example, property } from '../test-kinds.ts';
 
 const invariants = [...viewRules, aPromotedBackupHasTheState];
 const reading = { work: 'herlihy-wing-1990', section: '2.2' };
@@ -32,7 +26,7 @@ const guide =
 const violates =
   'each operation appears to take effect once, at some moment between its invocation and its response';
 
-const linearizable = clusterProperty<PrimaryBackup>({
+const linearizable = property({
   id: 'B11',
   title:
     'whatever is lost and cut: clients are answered as by one server, and all of them in the end',
@@ -59,7 +53,7 @@ const linearizable = clusterProperty<PrimaryBackup>({
   needs: [aPrimaryWasCutOff, aBackupTookOver, aCommandWasUnansweredAtAFailOver],
 });
 
-const linearizableAcrossCrashes = clusterProperty<PrimaryBackup>({
+const linearizableAcrossCrashes = property({
   id: 'B12',
   title: 'whatever crashes and restarts with nothing: no client is given a wrong answer',
   reading,
@@ -89,7 +83,7 @@ const linearizableAcrossCrashes = clusterProperty<PrimaryBackup>({
 
 const ROUNDS = 6;
 
-const repeatedCrashes = labTest<PrimaryBackup>({
+const repeatedCrashes = example({
   id: 'B13',
   title: 'one server after the other crashes, under load, on a good network and on a bad one',
   reading,

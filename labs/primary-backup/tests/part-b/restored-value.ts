@@ -1,11 +1,11 @@
 // Part B: a put looks needless when it arrives, and is not when its turn comes.
 
-import { labTest, type LabTest } from '@netsplit/harness';
-import type { PrimaryBackup } from '../../contract.ts';
+import type { LabTest } from '@netsplit/harness';
 import { answerTo, done, expectValue, get, put } from '../clients.ts';
 import { both, pairOfB } from '../pair.ts';
+import { example } from '../test-kinds.ts';
 
-export const restoredValue: LabTest = labTest<PrimaryBackup>({
+export const restoredValue: LabTest = example({
   id: 'B66',
   title: 'a put of the present value reaches the backup, when another write waits before it',
   reading: pairOfB.reading,

@@ -1,12 +1,13 @@
 // Part C: something else happens while a new server waits for the state.
 
-import { labTest, type Subject } from '@netsplit/harness';
+import type { Subject } from '@netsplit/harness';
 import type { PrimaryBackup } from '../../contract.ts';
 import { MASTER, PING_EVERY_MS, ROUND_TRIP_MS } from '../../given.ts';
 import { chainRules as invariants } from '../chain-rules.ts';
 import { chainOf, latestChain, NEXT_CHAIN_WITHIN_MS, toldChain } from '../chain.ts';
 import { answerTo, done, expectValue, put } from '../clients.ts';
 import { pairOfC } from '../pair.ts';
+import { example } from '../test-kinds.ts';
 
 const LATE_MS = 6 * PING_EVERY_MS;
 
@@ -56,7 +57,7 @@ async function overtakeTheState(subject: Subject<PrimaryBackup>): Promise<void> 
   );
 }
 
-export const awaitedState = labTest<PrimaryBackup>({
+export const awaitedState = example({
   id: 'C58',
   title: 'a new server gets the state, though the one before it crashes or a write comes first',
   reading: pairOfC.reading,

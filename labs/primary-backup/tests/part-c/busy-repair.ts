@@ -1,17 +1,17 @@
 // Part C: a write is lost in the chain, and the retries of many clients leave the head no quiet moment.
 
-import { labTest, type LabTest } from '@netsplit/harness';
-import type { PrimaryBackup } from '../../contract.ts';
+import type { LabTest } from '@netsplit/harness';
 import { chainOf } from '../chain.ts';
 import { ANSWER_WITHIN_MS, done, put } from '../clients.ts';
 import { told } from '../told.ts';
 import { stopsBackingOff } from '../several-parts/growing-waits.ts';
 import { storeOfC } from '../stores.ts';
+import { example } from '../test-kinds.ts';
 
 /** The clients begin one after the other, so their retries do not come together. */
 const APART_MS = 15;
 
-export const busyRepair: LabTest = labTest<PrimaryBackup>({
+export const busyRepair: LabTest = example({
   id: 'C50',
   title:
     'a lost write is sent again while other clients keep the head busy, and a client limits its back-off',

@@ -1,6 +1,6 @@
 // Part C: a server acts only in the place that it has now, and only with the state of that place.
 
-import { labTest, type LabTest, type Subject } from '@netsplit/harness';
+import type { LabTest, Subject } from '@netsplit/harness';
 import type { PrimaryBackup } from '../../contract.ts';
 import { MASTER, PING_EVERY_MS } from '../../given.ts';
 import { unrepeatedRequest } from '../causes/unrepeated-request.ts';
@@ -9,6 +9,7 @@ import { chainOf, NEXT_CHAIN_WITHIN_MS, reachChain, toldChain } from '../chain.t
 import { ANSWER_WITHIN_MS, answerTo, append, done, expectValue, get, put } from '../clients.ts';
 import { expectLinearizable } from '../history.ts';
 import { cutOff } from '../service.ts';
+import { example } from '../test-kinds.ts';
 
 const work = 'vanrenesse-schneider-2004';
 const reading = { work, section: '3.2, Coping with Server Failures' };
@@ -40,7 +41,7 @@ async function missTheFirstChain(subject: Subject<PrimaryBackup>): Promise<void>
   });
 }
 
-const theFirstChain = labTest<PrimaryBackup>({
+const theFirstChain = example({
   id: 'C16',
   title: 'the first chain has one server, and if it crashes alone, no empty server serves',
   reading,
@@ -82,7 +83,7 @@ const theFirstChain = labTest<PrimaryBackup>({
   },
 });
 
-const onlyTheHeadOrders = labTest<PrimaryBackup>({
+const onlyTheHeadOrders = example({
   id: 'C17',
   title: 'a former head that is the tail now does not put a write into the chain itself',
   reading,
@@ -112,7 +113,7 @@ const onlyTheHeadOrders = labTest<PrimaryBackup>({
   },
 });
 
-const oldWritesAreDropped = labTest<PrimaryBackup>({
+const oldWritesAreDropped = example({
   id: 'C18',
   title: 'a former head that returns to the middle passes none of its old writes on',
   reading: { work, section: '3.2, Extending a Chain' },
@@ -143,7 +144,7 @@ const oldWritesAreDropped = labTest<PrimaryBackup>({
   },
 });
 
-const appliedBeforePassedOn = labTest<PrimaryBackup>({
+const appliedBeforePassedOn = example({
   id: 'C19',
   title: 'a server passes on no write that it has not applied',
   reading: { work, section: '3, Chain Replication Protocol' },

@@ -1,6 +1,6 @@
 // Part C and time: clocks that differ, delays that clients feel, and retries that have to end.
 
-import { labTest, type LabTest, type Subject, type Violation } from '@netsplit/harness';
+import type { LabTest, Subject, Violation } from '@netsplit/harness';
 import type { PrimaryBackup } from '../../contract.ts';
 import { DEAD_AFTER_MS, MASTER, PING_EVERY_MS } from '../../given.ts';
 import { chainRules as invariants } from '../chain-rules.ts';
@@ -10,13 +10,14 @@ import { expectLinearizable } from '../history.ts';
 import { type Asked, cutOff, type Service } from '../service.ts';
 import { explained, type Finding } from '../causes/explained.ts';
 import { stoppedPings } from '../causes/stopped-pings.ts';
+import { example } from '../test-kinds.ts';
 
 const work = 'vanrenesse-schneider-2004';
 
 const MESSAGE_MS = 5;
 const QUIET_AFTER_MS = 1000;
 
-const clocksDiffer = labTest<PrimaryBackup>({
+const clocksDiffer = example({
   id: 'C20',
   title: 'a lease holds and ends when the clocks of master and tail differ by a minute',
   reading: { work: 'lampson-1996', section: 'leases' },
@@ -55,7 +56,7 @@ function chainByTheClock(_cluster: Service, violation: Violation): Finding | und
   };
 }
 
-const noWaitForATimer = labTest<PrimaryBackup>({
+const noWaitForATimer = example({
   id: 'C21',
   title: 'a read that waits for a new tail does not wait for a timer, too',
   reading: { work, section: '4, Primary/Backup Protocols' },
@@ -81,7 +82,7 @@ const noWaitForATimer = labTest<PrimaryBackup>({
   },
 });
 
-const retriesDelayNobody = labTest<PrimaryBackup>({
+const retriesDelayNobody = example({
   id: 'C22',
   title: 'the retries of one client do not delay the writes of another',
   reading: { work, section: '5.1, Single Chain, No Failures' },
@@ -146,7 +147,7 @@ async function confirmTwoAtOnce(subject: Subject<PrimaryBackup>): Promise<void> 
   );
 }
 
-const retriesEnd = labTest<PrimaryBackup>({
+const retriesEnd = example({
   id: 'C23',
   title: 'servers stop sending a write when the tail has it, also after lost confirmations',
   reading: { work, section: '3.2, Coping with Server Failures' },

@@ -1,12 +1,12 @@
 // Part C: a new head may know a write only from its copy of the state, and then has no list Sent to repeat.
 
-import { labTest, type LabTest } from '@netsplit/harness';
+import type { LabTest } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
-import type { PrimaryBackup } from '../../contract.ts';
 import { MASTER, PING_EVERY_MS } from '../../given.ts';
 import { chainOf, NEXT_CHAIN_WITHIN_MS, reachChain } from '../chain.ts';
 import { answerTo, append, done, put } from '../clients.ts';
 import { cutOff, type Service } from '../service.ts';
+import { example } from '../test-kinds.ts';
 
 /** s2 gets its place and no state. A master may give s3 its place meanwhile, or wait. c1 stays cut off. */
 async function addTwoServers(cluster: Service): Promise<void> {
@@ -26,7 +26,7 @@ async function addTwoServers(cluster: Service): Promise<void> {
   });
 }
 
-export const copiedWrite: LabTest = labTest<PrimaryBackup>({
+export const copiedWrite: LabTest = example({
   id: 'C63',
   title: 'a repeated write is answered if the new head knows it only from its copy of the state',
   reading: { work: 'vanrenesse-schneider-2004', section: '3.2, Extending a Chain' },

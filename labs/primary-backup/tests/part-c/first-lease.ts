@@ -1,18 +1,17 @@
 // Part C: a lease ends on time, to the millisecond.
 
-import { labTest } from '@netsplit/harness';
-import type { PrimaryBackup } from '../../contract.ts';
 import { DEAD_AFTER_MS, MASTER, PING_EVERY_MS } from '../../given.ts';
 import { chainRules as invariants } from '../chain-rules.ts';
 import { latestChain, NEXT_CHAIN_WITHIN_MS } from '../chain.ts';
 import { done, get, put } from '../clients.ts';
 import { expectLinearizable } from '../history.ts';
 import { cutOff } from '../service.ts';
+import { example } from '../test-kinds.ts';
 
 /** A new chain, a write and a read fit into one millisecond. */
 const MESSAGE_MS = 0.125;
 
-export const firstLease = labTest<PrimaryBackup>({
+export const firstLease = example({
   id: 'C26',
   title: 'on a fast network, the first lease of a tail is over when the next chain begins',
   reading: { work: 'lampson-1996', section: 'leases' },

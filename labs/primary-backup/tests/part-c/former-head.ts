@@ -1,10 +1,9 @@
-import { labTest } from '@netsplit/harness';
-import type { PrimaryBackup } from '../../contract.ts';
 import { MASTER } from '../../given.ts';
 import { answerTo, append, done, expectValue, get, put } from '../clients.ts';
 import { both, join, pairOfC } from '../pair.ts';
+import { example } from '../test-kinds.ts';
 
-export const formerHead = labTest<PrimaryBackup>({
+export const formerHead = example({
   id: 'C44',
   title: 'a former head that returns as tail applies writes in the order of the new head',
   reading: pairOfC.reading,

@@ -1,12 +1,11 @@
-import { labTest } from '@netsplit/harness';
-import type { PrimaryBackup } from '../../contract.ts';
 import { MASTER, PING_EVERY_MS } from '../../given.ts';
 import { chainRules } from '../chain-rules.ts';
 import { chainOf, reachChain } from '../chain.ts';
 import { done, get, put } from '../clients.ts';
 import { expectLinearizable } from '../history.ts';
+import { example } from '../test-kinds.ts';
 
-export const formerTail = labTest<PrimaryBackup>({
+export const formerTail = example({
   id: 'C47',
   title: 'a former tail shows no write that the new tail lacks',
   reading: { work: 'vanrenesse-schneider-2004', section: '3.2, Coping with Server Failures' },

@@ -1,10 +1,4 @@
-import {
-  explainedTest,
-  labTest,
-  type LabTest,
-  type Subject,
-  type Violation,
-} from '@netsplit/harness';
+import { explainedTest, type LabTest, type Subject, type Violation } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { PrimaryBackup } from '../../contract.ts';
 import { MASTER, PING_EVERY_MS } from '../../given.ts';
@@ -15,6 +9,7 @@ import { chainOf, latestChain, NEXT_CHAIN_WITHIN_MS, toldChain } from '../chain.
 import type { Finding } from '../causes/explained.ts';
 import type { Service } from '../service.ts';
 import { ANSWER_WITHIN_MS, answerTo, append, done, expectValue, put } from '../clients.ts';
+import { example } from '../test-kinds.ts';
 
 /** Long enough for a restarted server to lose its place, get a new one, and copy the state. */
 const LATE_MS = 2 * NEXT_CHAIN_WITHIN_MS;
@@ -38,7 +33,7 @@ async function restartBetweenPings(subject: Subject<PrimaryBackup>, server: Node
   await expectValue(cluster, 'c1', 'x', 'ab', `only ${server} has restarted`);
 }
 
-const lives = labTest<PrimaryBackup>({
+const lives = example({
   id: 'C25',
   title: 'a server that restarts loses its place, and a late ping does not cost it the new one',
   reading: { work: 'vanrenesse-schneider-2004', section: '3.2, Coping with Server Failures' },

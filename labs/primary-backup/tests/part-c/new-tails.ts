@@ -1,13 +1,12 @@
 // Part C: the chain that makes a server the tail arrives late, and the server loses its place soon after.
 
-import { labTest } from '@netsplit/harness';
-import type { PrimaryBackup } from '../../contract.ts';
 import { MASTER, PING_EVERY_MS } from '../../given.ts';
 import { chainRules as invariants } from '../chain-rules.ts';
 import { chainOf, reachChain } from '../chain.ts';
 import { done, get, put } from '../clients.ts';
 import { pairOfC } from '../pair.ts';
 import { cutOff, type Service } from '../service.ts';
+import { example } from '../test-kinds.ts';
 
 const LATE_MS = 3 * PING_EVERY_MS;
 
@@ -30,7 +29,7 @@ async function replaceTheNewTail(cluster: Service, why: string): Promise<void> {
   );
 }
 
-export const newTails = labTest<PrimaryBackup>({
+export const newTails = example({
   id: 'C57',
   title: 'a server gets no lease by becoming the tail',
   reading: { work: 'lampson-1996', section: 'leases' },

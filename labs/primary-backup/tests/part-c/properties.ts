@@ -1,12 +1,10 @@
 // Part C on random clusters: whatever fails, clients cannot tell the chain from one server.
 
 import {
-  clusterProperty,
   crashes,
   explained,
   explainedStops,
   explainedTest,
-  labTest,
   type LabTest,
   type Need,
   restartLoops,
@@ -27,6 +25,7 @@ import { timeAsDelay } from '../causes/late-timer.ts';
 import { firstUnanswered } from '../causes/stall.ts';
 import { stuckInSent, stuckNumbers } from '../causes/stuck-numbers.ts';
 import { commandsTo, cutsOf } from '../weather.ts';
+import { example, property } from '../test-kinds.ts';
 
 const invariants = chainRules;
 const reading = { work: 'vanrenesse-schneider-2004', section: '3.2, Coping with Server Failures' };
@@ -71,7 +70,7 @@ const nodes = {
   'client-of-chain': [1, 3] as [number, number],
 };
 
-const linearizable = clusterProperty<PrimaryBackup>({
+const linearizable = property({
   id: 'C13',
   title:
     'whatever is lost and cut: clients are answered as by one server, and all of them in the end',
@@ -98,7 +97,7 @@ const linearizable = clusterProperty<PrimaryBackup>({
   needs: [aTailWasCutOff, aChainLostItsTail, aChainLostItsHead],
 });
 
-const linearizableAcrossCrashes = clusterProperty<PrimaryBackup>({
+const linearizableAcrossCrashes = property({
   id: 'C14',
   title: 'whatever crashes and restarts with nothing: no client is given a wrong answer',
   reading,
@@ -128,7 +127,7 @@ const linearizableAcrossCrashes = clusterProperty<PrimaryBackup>({
 
 const ROUNDS = 6;
 
-const repeatedCrashes = labTest<PrimaryBackup>({
+const repeatedCrashes = example({
   id: 'C15',
   title:
     'head, middle and tail crash one after the other, under load, on a good network and on a bad one',

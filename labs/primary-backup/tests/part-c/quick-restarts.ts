@@ -1,15 +1,14 @@
 // Part C: servers restart before the master can notice their silence.
 
-import { labTest } from '@netsplit/harness';
-import type { PrimaryBackup } from '../../contract.ts';
 import { chainRules as invariants } from '../chain-rules.ts';
 import { chainOf, NEXT_CHAIN_WITHIN_MS } from '../chain.ts';
 import { append, done, expectValue, put } from '../clients.ts';
+import { example } from '../test-kinds.ts';
 
 const NEW_PLACE =
   's1 and s2 were back before the master could notice their silence, so only their pings can show the restart. The master then takes each of them out, and gives it a new place behind the tail. There it copies the state, and answers nobody until then.';
 
-export const quickRestarts = labTest<PrimaryBackup>({
+export const quickRestarts = example({
   id: 'C59',
   title: 'head and middle restart between two pings, and get the state from the tail',
   reading: { work: 'vanrenesse-schneider-2004', section: '3.2, Extending a Chain' },

@@ -1,16 +1,15 @@
 // Part C: a new tail must have no write that a server before it lacks.
 
-import { labTest } from '@netsplit/harness';
-import type { PrimaryBackup } from '../../contract.ts';
 import { MASTER } from '../../given.ts';
 import { chainRules as invariants } from '../chain-rules.ts';
 import { chainOf, leaveTimeToJoin, NEXT_CHAIN_WITHIN_MS, reachChain } from '../chain.ts';
 import { append, done, expectValue, get, put } from '../clients.ts';
+import { example } from '../test-kinds.ts';
 
 const FROM_THE_ONE_BEFORE =
   'A new server asks the one before it for the state. The head may have writes that are still on their way, and the tail must have no write that a server before it lacks.';
 
-export const sourceOfTheState = labTest<PrimaryBackup>({
+export const sourceOfTheState = example({
   id: 'C60',
   title: 'a new tail shows no write that has not passed the servers before it',
   reading: { work: 'vanrenesse-schneider-2004', section: '3.2, Extending a Chain' },

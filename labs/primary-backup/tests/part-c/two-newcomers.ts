@@ -1,9 +1,10 @@
-import { labTest, type Subject } from '@netsplit/harness';
+import type { Subject } from '@netsplit/harness';
 import type { PrimaryBackup } from '../../contract.ts';
 import { MASTER, PING_EVERY_MS } from '../../given.ts';
 import { chainOf, NEXT_CHAIN_WITHIN_MS, reachChain } from '../chain.ts';
 import { ANSWER_WITHIN_MS, answerTo, done, expectValue, put } from '../clients.ts';
 import type { Service } from '../service.ts';
+import { example } from '../test-kinds.ts';
 
 const KEYS = ['x', 'y', 'z'];
 
@@ -48,7 +49,7 @@ function expectPlacesNamed(cluster: Service): void {
   }
 }
 
-export const twoNewcomers = labTest<PrimaryBackup>({
+export const twoNewcomers = example({
   id: 'C35',
   title:
     'a new server misses no write, behind another new one or after a late request for the state',

@@ -1,13 +1,12 @@
 // Part C: a read and then the state reach a new tail that has lost its place already.
 
-import { labTest } from '@netsplit/harness';
-import type { PrimaryBackup } from '../../contract.ts';
 import { MASTER, PING_EVERY_MS } from '../../given.ts';
 import { reachChain } from '../chain.ts';
 import { done, get, put } from '../clients.ts';
 import { pairOfC } from '../pair.ts';
+import { example } from '../test-kinds.ts';
 
-export const waitingRead = labTest<PrimaryBackup>({
+export const waitingRead = example({
   id: 'C51',
   title: 'a new tail that gets the state after its lease has ended answers no read',
   reading: pairOfC.reading,

@@ -1,6 +1,6 @@
 // Part C: the master waits for the end of a lease, also if it looks just before that.
 
-import { labTest, type Subject } from '@netsplit/harness';
+import type { Subject } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { PrimaryBackup } from '../../contract.ts';
 import { DEAD_AFTER_MS, MASTER, PING_EVERY_MS, ROUND_TRIP_MS } from '../../given.ts';
@@ -8,6 +8,7 @@ import { chainRules as invariants } from '../chain-rules.ts';
 import { chainOf, reachChain } from '../chain.ts';
 import { done, get, put } from '../clients.ts';
 import { cutOff, type Service } from '../service.ts';
+import { example } from '../test-kinds.ts';
 
 /** A new chain, a write and a read fit into one millisecond. */
 const MESSAGE_MS = 0.125;
@@ -92,7 +93,7 @@ async function pingJustBeforeATick(subject: Subject<PrimaryBackup>): Promise<voi
   );
 }
 
-export const wholeLease = labTest<PrimaryBackup>({
+export const wholeLease = example({
   id: 'C34',
   title: 'a lease is over when the master replaces the tail, also if the tail has paused',
   reading: { work: 'lampson-1996', section: 'leases' },

@@ -1,18 +1,18 @@
 // Part D: each question reaches another majority.
 
-import { labTest, type LabTest } from '@netsplit/harness';
-import type { PrimaryBackup } from '../../contract.ts';
+import type { LabTest } from '@netsplit/harness';
 import { ROUND_TRIP_MS } from '../../given.ts';
 import { done, expectValue, get, put } from '../clients.ts';
 import { reachOnly, registers } from '../part-d.ts';
 import { expectAnswer, storeOfD } from '../stores.ts';
+import { example } from '../test-kinds.ts';
 
 const { reading } = storeOfD;
 
 /** By this time, the first question of a client has arrived, and its answers have not. */
 const ASKED_MS = 7;
 
-const anyKey = labTest<PrimaryBackup>({
+const anyKey = example({
   id: 'D24',
   title: 'a reader finds the later of two values, for any key and any number of writes',
   reading,
@@ -47,7 +47,7 @@ const anyKey = labTest<PrimaryBackup>({
   },
 });
 
-const emptyBesideFull = labTest<PrimaryBackup>({
+const emptyBesideFull = example({
   id: 'D25',
   title: 'a reader writes back the first value of a key, and the empty text',
   reading,
@@ -77,7 +77,7 @@ const emptyBesideFull = labTest<PrimaryBackup>({
   },
 });
 
-const anotherMajority = labTest<PrimaryBackup>({
+const anotherMajority = example({
   id: 'D26',
   title: 'a server that answered the first question crashes, and another one takes the value',
   reading,

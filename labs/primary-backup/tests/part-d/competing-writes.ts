@@ -1,7 +1,6 @@
 // Part D: two writes meet at the servers in different orders, or not at all.
 
-import { labTest, type LabTest } from '@netsplit/harness';
-import type { PrimaryBackup } from '../../contract.ts';
+import type { LabTest } from '@netsplit/harness';
 import { ROUND_TRIP_MS } from '../../given.ts';
 import { explained } from '../causes/explained.ts';
 import { stuckRound } from '../causes/register-rounds.ts';
@@ -9,12 +8,13 @@ import { answerTo, done, expectValue, get, put } from '../clients.ts';
 import { expectLinearizable } from '../history.ts';
 import { reachOnly, registers } from '../part-d.ts';
 import type { Service } from '../service.ts';
+import { example } from '../test-kinds.ts';
 
 const reading = { work: 'attiya-1995', section: 'the unbounded emulator' };
 
 const SERVERS = ['s1', 's2', 's3'];
 
-const halfIsTooFew = labTest<PrimaryBackup>({
+const halfIsTooFew = example({
   id: 'D8',
   title: 'two of four servers are no majority',
   reading,
@@ -34,7 +34,7 @@ const halfIsTooFew = labTest<PrimaryBackup>({
   },
 });
 
-const equalNumbers = labTest<PrimaryBackup>({
+const equalNumbers = example({
   id: 'D9',
   title: 'after two writes at the same time, every majority has the same winner',
   reading,
@@ -100,7 +100,7 @@ async function meetAtOneServer(cluster: Service, first: string, second: string):
   );
 }
 
-const lateWrite = labTest<PrimaryBackup>({
+const lateWrite = example({
   id: 'D10',
   title: 'a write that reaches a server late does not replace a later one',
   reading,

@@ -1,12 +1,12 @@
 // Part D: half of the servers are too few for each of the two questions. D8 cuts a client off before both.
 
-import { explainedTest, labTest, type LabTest, type Subject } from '@netsplit/harness';
+import type { LabTest, Subject } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { PrimaryBackup } from '../../contract.ts';
-import { neverAsked } from '../causes/idle-register-client.ts';
 import { answerTo, done, get, put } from '../clients.ts';
 import { registers } from '../part-d.ts';
 import type { Service } from '../service.ts';
+import { example } from '../test-kinds.ts';
 
 /** By this time, the first question of a client has arrived, and its answers have not. */
 const ASKED_MS = 7;
@@ -71,7 +71,7 @@ async function askHalf(subject: Subject<PrimaryBackup>): Promise<void> {
   await answerTo(cluster, write, ' once the network has healed');
 }
 
-const threeOfFour = labTest<PrimaryBackup>({
+export const evenMajorities: LabTest = example({
   id: 'D33',
   title: 'each of the two questions needs three of four servers',
   reading: { work: 'attiya-1995', section: 'the unbounded emulator' },
@@ -82,5 +82,3 @@ const threeOfFour = labTest<PrimaryBackup>({
     await askHalf(subject);
   },
 });
-
-export const evenMajorities: LabTest = explainedTest(threeOfFour, neverAsked);

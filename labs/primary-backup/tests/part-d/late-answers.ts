@@ -1,13 +1,13 @@
 // Part D: a client gets answers to an earlier command, or too few answers, and must not go on.
 
-import { labTest, type LabTest } from '@netsplit/harness';
+import type { LabTest } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
-import type { PrimaryBackup } from '../../contract.ts';
 import { ROUND_TRIP_MS } from '../../given.ts';
 import { answerTo, done, get, put } from '../clients.ts';
 import { expectLinearizable } from '../history.ts';
 import { registers } from '../part-d.ts';
 import type { Service } from '../service.ts';
+import { example } from '../test-kinds.ts';
 
 const reading = { work: 'attiya-1995', section: 'the unbounded emulator' };
 
@@ -35,7 +35,7 @@ function releaseAndSendOnlyTo(cluster: Service, server: NodeId): void {
   }
 }
 
-const lateValue = labTest<PrimaryBackup>({
+const lateValue = example({
   id: 'D14',
   title: 'a late answer to an earlier command does not tell a reader what a server holds',
   reading,
@@ -79,7 +79,7 @@ async function confirmTwice(cluster: Service): Promise<void> {
   );
 }
 
-const lateConfirmation = labTest<PrimaryBackup>({
+const lateConfirmation = example({
   id: 'D15',
   title: 'neither a late confirmation of an earlier write nor a repeated one completes a write',
   reading,
@@ -132,7 +132,7 @@ async function hearOfALaterValue(cluster: Service): Promise<void> {
   );
 }
 
-const lostWriteBack = labTest<PrimaryBackup>({
+const lostWriteBack = example({
   id: 'D16',
   title: 'a reader answers only when a majority has confirmed what it writes back',
   reading,

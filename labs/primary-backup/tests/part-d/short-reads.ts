@@ -1,12 +1,13 @@
 // Part D: a reader may save messages only where a majority has the value that it answers.
 
-import { labTest, type Subject } from '@netsplit/harness';
+import type { Subject } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { PrimaryBackup } from '../../contract.ts';
 import { ROUND_TRIP_MS } from '../../given.ts';
 import { done, get, put } from '../clients.ts';
 import { registers } from '../part-d.ts';
 import type { Service } from '../service.ts';
+import { example } from '../test-kinds.ts';
 
 const reading = { work: 'attiya-1995', section: 'the unbounded emulator' };
 
@@ -53,7 +54,7 @@ async function readFromAMinority(
   );
 }
 
-export const shortReads = labTest<PrimaryBackup>({
+export const shortReads = example({
   id: 'D32',
   title: 'a reader does not answer a value that only two of five servers have',
   reading,

@@ -1,13 +1,13 @@
 // Part D: two writes have the same writer, the same number or the same value, and must not be taken for one.
 
-import { labTest, type LabTest } from '@netsplit/harness';
+import type { LabTest } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
-import type { PrimaryBackup } from '../../contract.ts';
 import { ROUND_TRIP_MS } from '../../given.ts';
 import { answerTo, done, get, put } from '../clients.ts';
 import { expectLinearizable } from '../history.ts';
 import { reachOnly, registers } from '../part-d.ts';
 import type { Service } from '../service.ts';
+import { example } from '../test-kinds.ts';
 
 const reading = { work: 'attiya-1995', section: 'the unbounded emulator' };
 
@@ -53,7 +53,7 @@ async function readWithout(
   expectLinearizable(cluster);
 }
 
-const sameWriter = labTest<PrimaryBackup>({
+const sameWriter = example({
   id: 'D12',
   title: 'after two overlapping writes of one client, every majority has the same winner',
   reading,
@@ -74,7 +74,7 @@ const sameWriter = labTest<PrimaryBackup>({
   },
 });
 
-const sameNumberOrValue = labTest<PrimaryBackup>({
+const sameNumberOrValue = example({
   id: 'D13',
   title: 'a reader tells unfinished writes apart that have the same number or the same value',
   reading,

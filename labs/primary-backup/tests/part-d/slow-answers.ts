@@ -1,13 +1,13 @@
 // Part D: each answer arrives after the client has asked again.
 
-import { labTest, type LabTest } from '@netsplit/harness';
-import type { PrimaryBackup } from '../../contract.ts';
+import type { LabTest } from '@netsplit/harness';
 import { get, put } from '../clients.ts';
 import { registers } from '../part-d.ts';
 import { stopsBackingOff } from '../several-parts/growing-waits.ts';
 import { storeOfD } from '../stores.ts';
 import { told } from '../told.ts';
 import { retriesAnyKey } from './unusual-keys.ts';
+import { example } from '../test-kinds.ts';
 
 /** A round trip stays below the half second at which the handout stops a back-off. */
 const DELAY_MS = 120;
@@ -15,7 +15,7 @@ const DELAY_MS = 120;
 /** Leaves a client that counts only its latest try the time to back off. */
 const WITHIN_MS = 10_000;
 
-export const slowAnswers: LabTest = labTest<PrimaryBackup>({
+export const slowAnswers: LabTest = example({
   id: 'D29',
   title: 'a client finishes though the answers are slower than its retries, or are lost',
   reading: { work: 'attiya-1995', section: 'the unbounded emulator' },

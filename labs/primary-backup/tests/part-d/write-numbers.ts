@@ -1,14 +1,14 @@
 // Part D: each write gets one number, whatever its value is, and a read gets none.
 
-import { labTest, type LabTest } from '@netsplit/harness';
+import type { LabTest } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
-import type { PrimaryBackup } from '../../contract.ts';
 import { ROUND_TRIP_MS } from '../../given.ts';
 import { answerTo, done, expectValue, get, put } from '../clients.ts';
 import { expectLinearizable } from '../history.ts';
 import { MANY_EVENTS, OVER_A_MINUTE_MS } from '../long-runs.ts';
 import { reachOnly, registers } from '../part-d.ts';
 import type { Asked, Service } from '../service.ts';
+import { example } from '../test-kinds.ts';
 
 const reading = { work: 'attiya-1995', section: 'the unbounded emulator' };
 
@@ -60,7 +60,7 @@ async function writeBehindAnother(cluster: Service): Promise<void> {
   );
 }
 
-const anyValue = labTest<PrimaryBackup>({
+const anyValue = example({
   id: 'D17',
   title:
     'every write counts: the tenth, a queued one, one of the empty text, and one of the present value',
@@ -120,7 +120,7 @@ async function hearOfAHigherNumber(cluster: Service): Promise<void> {
   );
 }
 
-const slowWrite = labTest<PrimaryBackup>({
+const slowWrite = example({
   id: 'D18',
   title: 'a write that has to wait for a majority keeps its number',
   reading,
@@ -166,7 +166,7 @@ async function readBesideAWrite(cluster: Service): Promise<void> {
   );
 }
 
-const slowRead = labTest<PrimaryBackup>({
+const slowRead = example({
   id: 'D19',
   title: 'a slow reader does not undo a write',
   reading,

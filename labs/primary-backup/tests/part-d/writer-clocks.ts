@@ -1,9 +1,8 @@
-import { labTest } from '@netsplit/harness';
-import type { PrimaryBackup } from '../../contract.ts';
 import { done, expectValue, put } from '../clients.ts';
 import { registers } from '../part-d.ts';
+import { example } from '../test-kinds.ts';
 
-export const writerClocks = labTest<PrimaryBackup>({
+export const writerClocks = example({
   id: 'D27',
   title: 'a later write wins, also if the clock of its client is behind',
   reading: { work: 'attiya-1995', section: 'the unbounded emulator' },

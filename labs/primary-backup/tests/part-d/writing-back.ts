@@ -1,19 +1,19 @@
 // Part D: the second question of a reader changes neither the order of the writes nor the result of the read.
 
-import { labTest, type LabTest } from '@netsplit/harness';
-import type { PrimaryBackup } from '../../contract.ts';
+import type { LabTest } from '@netsplit/harness';
 import { ROUND_TRIP_MS } from '../../given.ts';
 import { answerTo, done, get, put } from '../clients.ts';
 import { expectLinearizable } from '../history.ts';
 import { reachOnly, registers } from '../part-d.ts';
 import { cutOff } from '../service.ts';
+import { example } from '../test-kinds.ts';
 
 const reading = { work: 'attiya-1995', section: 'the unbounded emulator' };
 
 /** By this time, the first question of a client has arrived, and its answers have not. */
 const ASKED_MS = 7;
 
-const sameWriterAfterwards = labTest<PrimaryBackup>({
+const sameWriterAfterwards = example({
   id: 'D30',
   title: 'a value that a reader writes back keeps its writer',
   reading,
@@ -53,7 +53,7 @@ const sameWriterAfterwards = labTest<PrimaryBackup>({
   },
 });
 
-const writeBetweenTheQuestions = labTest<PrimaryBackup>({
+const writeBetweenTheQuestions = example({
   id: 'D31',
   title: 'a reader answers the value that it has written back',
   reading,

@@ -1,13 +1,13 @@
 // Parts B and C: commands come faster than pings.
 
-import { labTest, type LabTest } from '@netsplit/harness';
+import type { LabTest } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
-import type { PrimaryBackup } from '../../contract.ts';
 import { DEAD_AFTER_MS, MASTER, VIEW_SERVICE } from '../../given.ts';
 import { chainOf } from '../chain.ts';
 import { put, Workers } from '../clients.ts';
 import { withReadyBackup } from '../copy.ts';
 import type { Service } from '../service.ts';
+import { example } from '../test-kinds.ts';
 
 const work = 'vanrenesse-schneider-2004';
 const title = 'a busy server still pings';
@@ -36,7 +36,7 @@ async function expectPings(cluster: Service, watcher: NodeId): Promise<void> {
 }
 
 export const busyServers: Readonly<Record<'B' | 'C', LabTest>> = {
-  B: labTest<PrimaryBackup>({
+  B: example({
     id: 'B51',
     title,
     reading: { work, section: 'Primary/Backup Protocols' },
@@ -44,7 +44,7 @@ export const busyServers: Readonly<Record<'B' | 'C', LabTest>> = {
     run: async (subject) =>
       expectPings(await withReadyBackup(subject, { clients: 2 }), VIEW_SERVICE),
   }),
-  C: labTest<PrimaryBackup>({
+  C: example({
     id: 'C45',
     title,
     reading: { work, section: '3, Chain Replication Protocol' },

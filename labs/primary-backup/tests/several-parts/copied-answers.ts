@@ -1,6 +1,6 @@
 // Parts B and C: the values of a store do not tell which answers a copy needs.
 
-import { labTest, type LabTest, type Subject } from '@netsplit/harness';
+import type { LabTest, Subject } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { PrimaryBackup } from '../../contract.ts';
 import { PING_EVERY_MS } from '../../given.ts';
@@ -8,6 +8,7 @@ import { answerTo, append, done, expectValue, get, put } from '../clients.ts';
 import { MANY_EVENTS } from '../long-runs.ts';
 import { both, join, type Pair, pairOfB, pairOfC } from '../pair.ts';
 import { cutOff, type Service } from '../service.ts';
+import { example } from '../test-kinds.ts';
 
 /** More than 100, a likely size of a piece. */
 const CLIENTS = 103;
@@ -109,7 +110,7 @@ async function copyAnswersToOneClient(pair: Pair, subject: Subject<PrimaryBackup
 }
 
 const everyAnswer = (id: string, pair: Pair): LabTest =>
-  labTest<PrimaryBackup>({
+  example({
     id,
     title: 'a copy has every answer, also if the store looks unchanged or has only one key',
     reading: pair.reading,

@@ -1,6 +1,6 @@
 // Parts B to D: many clients, and many requests to one client.
 
-import { labTest, type LabTest, type Subject } from '@netsplit/harness';
+import type { LabTest, Subject } from '@netsplit/harness';
 import type { PrimaryBackup } from '../../contract.ts';
 import { PING_EVERY_MS } from '../../given.ts';
 import { queuedRetries } from '../causes/backlog.ts';
@@ -13,6 +13,7 @@ import { reachOnly, registers } from '../part-d.ts';
 import { type Asked, cutOff, NEXT_VIEW_WITHIN_MS, type Service } from '../service.ts';
 import { type AnyStore, expectAnswer, storeOfB, storeOfC, storeOfD } from '../stores.ts';
 import { interruptACopy } from './interrupted-copy.ts';
+import { example } from '../test-kinds.ts';
 
 /** More than 64, a likely limit of a list. */
 const MANY = 70;
@@ -90,7 +91,7 @@ async function repeatMany(pair: Pair, subject: Subject<PrimaryBackup>): Promise<
 }
 
 const crowd = (id: string, store: AnyStore, pair?: Pair): LabTest =>
-  labTest<PrimaryBackup>({
+  example({
     id,
     title: `${MANY} writes of one client all count, and so do those of ${MANY} clients${pair ? ', once and after a copy' : ''}`,
     reading: store.reading,
@@ -121,7 +122,7 @@ const crowd = (id: string, store: AnyStore, pair?: Pair): LabTest =>
     },
   });
 
-const longNames = labTest<PrimaryBackup>({
+const longNames = example({
   id: 'D23',
   title: 'the writes of c1 and c11 have one order',
   reading: storeOfD.reading,

@@ -1,10 +1,10 @@
 // Parts B and C: a primary or a head learns that it has no part any more, while a write waits there.
 
-import { labTest, type LabTest } from '@netsplit/harness';
-import type { PrimaryBackup } from '../../contract.ts';
+import type { LabTest } from '@netsplit/harness';
 import { PING_EVERY_MS } from '../../given.ts';
 import { answerTo, append, done, expectValue, put } from '../clients.ts';
 import { both, type Pair, pairOfB, pairOfC } from '../pair.ts';
+import { example } from '../test-kinds.ts';
 
 const ADVICE = {
   view: 'A view without a backup lets only its primary serve alone. Check that a server is that primary before it finishes the commands that wait, and before it takes a new one.',
@@ -13,7 +13,7 @@ const ADVICE = {
 };
 
 const learnsItsLoss = (id: string, pair: Pair): LabTest =>
-  labTest<PrimaryBackup>({
+  example({
     id,
     title: `a ${pair.leader} that learns of its replacement answers no write that waits`,
     reading: pair.reading,

@@ -1,6 +1,6 @@
 // Parts B and C: a primary or a head has lost its part, and messages from the time before are still under way.
 
-import { labTest, type LabTest, type Subject } from '@netsplit/harness';
+import type { LabTest, Subject } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { PrimaryBackup } from '../../contract.ts';
 import { type Command, PING_EVERY_MS, ROUND_TRIP_MS } from '../../given.ts';
@@ -10,6 +10,7 @@ import { answerTo, append, done, expectValue, get, put } from '../clients.ts';
 import { expectLinearizable } from '../history.ts';
 import { both, join, type Pair, pairOfB, pairOfC } from '../pair.ts';
 import { type Asked, NEXT_VIEW_WITHIN_MS, type Service } from '../service.ts';
+import { example } from '../test-kinds.ts';
 
 /** Long enough for the servers to change their parts twice. */
 const LATE_MS = 2 * NEXT_VIEW_WITHIN_MS;
@@ -77,7 +78,7 @@ async function waitThroughTheFirst(pair: Pair, subject: Subject<PrimaryBackup>):
 }
 
 const lateDecision = (id: string, pair: Pair): LabTest =>
-  labTest<PrimaryBackup>({
+  example({
     id,
     title: `a server that served alone loses no write because a ${pair.decision} reaches it late`,
     reading: pair.reading,
@@ -152,7 +153,7 @@ async function readAtOnce(subject: Subject<PrimaryBackup>, from: NodeId): Promis
   );
 }
 
-const lateLease = labTest<PrimaryBackup>({
+const lateLease = example({
   id: 'B32',
   title: 'late messages of the view service and the backup do not let a deposed primary read',
   reading: pairOfB.reading,
@@ -255,7 +256,7 @@ async function leadAfterTheAnswer(subject: Subject<PrimaryBackup>): Promise<void
 }
 
 const leadsAgain = (id: string, pair: Pair): LabTest =>
-  labTest<PrimaryBackup>({
+  example({
     id,
     title: `unfinished writes do not come back when their ${pair.leader} is ${pair.leader} again`,
     reading: pair.reading,

@@ -1,11 +1,11 @@
 // Parts B and C: a copy of the state that arrives late has old answers as well as old values.
 
-import { labTest, type LabTest } from '@netsplit/harness';
-import type { PrimaryBackup } from '../../contract.ts';
+import type { LabTest } from '@netsplit/harness';
 import { PING_EVERY_MS, ROUND_TRIP_MS } from '../../given.ts';
 import { answerTo, append, done, expectValue, get, put } from '../clients.ts';
 import { join, type Pair, pairOfB, pairOfC } from '../pair.ts';
 import { cutOff } from '../service.ts';
+import { example } from '../test-kinds.ts';
 
 /** Longer than the copy and the append take, even if a server waits half a second before it tries again. */
 const LATE_MS = 1500;
@@ -14,7 +14,7 @@ const KEEP_THE_ANSWERS =
   'The last answer to each client is part of the state. A server that has taken the state takes nothing from a second copy, neither values nor answers: they are older than the writes since.';
 
 const answersOutliveACopy = (id: string, pair: Pair): LabTest =>
-  labTest<PrimaryBackup>({
+  example({
     id,
     title: 'a late copy of the state does not undo the answer to a write',
     reading: pair.reading,

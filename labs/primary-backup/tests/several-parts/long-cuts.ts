@@ -1,7 +1,6 @@
 // Parts B to D: a cut lasts for many seconds, and nobody gives up or forgets.
 
-import { labTest, type LabTest, LONG_PAUSE } from '@netsplit/harness';
-import type { PrimaryBackup } from '../../contract.ts';
+import { type LabTest, LONG_PAUSE } from '@netsplit/harness';
 import { PING_EVERY_MS } from '../../given.ts';
 import { ANSWER_WITHIN_MS, append, done, expectValue, get, put } from '../clients.ts';
 import { expectLinearizable } from '../history.ts';
@@ -9,6 +8,7 @@ import { MANY_EVENTS, OVER_A_MINUTE_MS } from '../long-runs.ts';
 import { both, join, type Pair, pairOfB, pairOfC } from '../pair.ts';
 import { cutOff, NEXT_VIEW_WITHIN_MS, type Service } from '../service.ts';
 import { type AnyStore, expectAnswer, storeOfB, storeOfC, storeOfD } from '../stores.ts';
+import { example } from '../test-kinds.ts';
 
 /** A node that doubles a wait of 40, 50, 60 or 100 ms without a limit is silent for over 4 seconds after this. */
 const CUT_OFF_MS = 21_000;
@@ -39,7 +39,7 @@ async function repeatAfterAPause(cluster: Service): Promise<void> {
 }
 
 const clientIsCutOff = (id: string, store: AnyStore, pair?: Pair): LabTest =>
-  labTest<PrimaryBackup>({
+  example({
     id,
     title: 'the write of a client that was cut off for long is answered, and takes effect once',
     reading: store.reading,
@@ -72,7 +72,7 @@ const clientIsCutOff = (id: string, store: AnyStore, pair?: Pair): LabTest =>
   });
 
 const serversAreApart = (id: string, pair: Pair): LabTest =>
-  labTest<PrimaryBackup>({
+  example({
     id,
     title: 'two servers that were apart for long both get the state and the write that waited',
     reading: pair.reading,
@@ -109,7 +109,7 @@ const serversAreApart = (id: string, pair: Pair): LabTest =>
   });
 
 const serverIsCutOff = (id: string, pair: Pair): LabTest =>
-  labTest<PrimaryBackup>({
+  example({
     id,
     title: 'a server that was cut off for long gets a place again, and can take over',
     reading: pair.reading,

@@ -1,8 +1,7 @@
 // Parts B to D: no node may count on a certain number of servers.
 
-import { explained, labTest } from '@netsplit/harness';
+import { explained } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
-import type { PrimaryBackup } from '../../contract.ts';
 import { PING_EVERY_MS, VIEW_SERVICE } from '../../given.ts';
 import { chainRules } from '../chain-rules.ts';
 import { chainOf } from '../chain.ts';
@@ -14,6 +13,7 @@ import { reachOnly, registers } from '../part-d.ts';
 import { latestView, NEXT_VIEW_WITHIN_MS, service, type Service, settleAs } from '../service.ts';
 import { storeOfB, storeOfC, storeOfD } from '../stores.ts';
 import { wrongServer } from '../causes/wrong-server.ts';
+import { example } from '../test-kinds.ts';
 
 /** Some of the names have two digits. */
 const SERVERS = 11;
@@ -41,7 +41,7 @@ async function useUpTheIdle(cluster: Service): Promise<void> {
   }
 }
 
-const lastServers = labTest<PrimaryBackup>({
+const lastServers = example({
   id: 'B54',
   title:
     'the last two of eleven servers serve as primary and backup, and each other one is backup in turn',
@@ -64,7 +64,7 @@ const lastServers = labTest<PrimaryBackup>({
   },
 });
 
-const longChain = labTest<PrimaryBackup>({
+const longChain = example({
   id: 'C49',
   title: 'a chain of six servers serves, and so does its tail alone',
   reading: storeOfC.reading,
@@ -86,7 +86,7 @@ const longChain = labTest<PrimaryBackup>({
   },
 });
 
-const largeMajorities = labTest<PrimaryBackup>({
+const largeMajorities = example({
   id: 'D28',
   title: 'six of eleven servers are a majority, and five are not',
   reading: storeOfD.reading,

@@ -1,6 +1,6 @@
 // Parts B and C: a server that returns may get only the writes that it has missed, but it needs all of those.
 
-import { labTest, type LabTest, type Subject } from '@netsplit/harness';
+import type { LabTest, Subject } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { PrimaryBackup } from '../../contract.ts';
 import { PING_EVERY_MS } from '../../given.ts';
@@ -10,6 +10,7 @@ import { done, expectValue, put } from '../clients.ts';
 import { join, type Pair, pairOfB, pairOfC } from '../pair.ts';
 import { invariants } from '../part-b.ts';
 import { cutOff, service, type Service } from '../service.ts';
+import { example } from '../test-kinds.ts';
 
 const SERVERS = ['s1', 's2', 's3'];
 
@@ -93,7 +94,7 @@ const returnAfterChanges = (
   pair: Pair,
   begin: (subject: Subject<PrimaryBackup>) => Service | Promise<Service>,
 ): LabTest =>
-  labTest<PrimaryBackup>({
+  example({
     id,
     title: `a server that returns after several ${pair.decision}s gets every write that it has missed`,
     reading: pair.reading,

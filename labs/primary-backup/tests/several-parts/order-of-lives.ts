@@ -1,11 +1,12 @@
 // Parts B and C: the view service or the master has to tell which of two lives of a server is the later one.
 
-import { labTest, type LabTest, type Subject } from '@netsplit/harness';
+import type { LabTest, Subject } from '@netsplit/harness';
 import type { PrimaryBackup } from '../../contract.ts';
 import { PING_EVERY_MS } from '../../given.ts';
 import { lineUpsOf, toldLineUp } from '../causes/line-up.ts';
 import { both, join, type Pair, pairOfB, pairOfC } from '../pair.ts';
 import { NEXT_VIEW_WITHIN_MS } from '../service.ts';
+import { example } from '../test-kinds.ts';
 
 /** Long enough for a restarted server to get a part, and to copy the state. */
 const LATE_MS = 3 * NEXT_VIEW_WITHIN_MS;
@@ -72,7 +73,7 @@ async function restartTwice(pair: Pair, subject: Subject<PrimaryBackup>): Promis
 }
 
 const laterLife = (id: string, pair: Pair): LabTest =>
-  labTest<PrimaryBackup>({
+  example({
     id,
     title: 'the life of a server that started last counts, whichever is heard first',
     reading: pair.reading,

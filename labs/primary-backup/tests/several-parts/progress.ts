@@ -1,6 +1,6 @@
 // Parts B to D: load keeps no client from its answer, and a waiting client does not flood the network.
 
-import { answeredUnderLoad, labTest, type LabTest, type Subject } from '@netsplit/harness';
+import { answeredUnderLoad, type LabTest, type Subject } from '@netsplit/harness';
 import type { PrimaryBackup } from '../../contract.ts';
 import { MASTER, PING_EVERY_MS, VIEW_SERVICE } from '../../given.ts';
 import { explained } from '../causes/explained.ts';
@@ -12,6 +12,7 @@ import { withReadyBackup } from '../copy.ts';
 import { registers } from '../part-d.ts';
 import { cutOff, reachView, service, type Service } from '../service.ts';
 import { told } from '../told.ts';
+import { example } from '../test-kinds.ts';
 
 const work = 'vanrenesse-schneider-2004';
 const reading = { work, section: 'Primary/Backup Protocols' };
@@ -63,7 +64,7 @@ async function expectNoFlood(cluster: Service, from: string): Promise<void> {
   await answerTo(cluster, asked, ' once s1 can be reached');
 }
 
-const ofPrimary = labTest<PrimaryBackup>({
+const ofPrimary = example({
   id: 'B23',
   title,
   reading,
@@ -98,7 +99,7 @@ async function answerBesideRetries(subject: Subject<PrimaryBackup>): Promise<voi
   });
 }
 
-const manyClients = labTest<PrimaryBackup>({
+const manyClients = example({
   id: 'B24',
   title:
     'each of sixteen busy clients gets its turn, and so does one beside the retries of another',
@@ -127,7 +128,7 @@ const manyClients = labTest<PrimaryBackup>({
   },
 });
 
-const ofChain = labTest<PrimaryBackup>({
+const ofChain = example({
   id: 'C24',
   title,
   reading: { work, section: '3, Chain Replication Protocol' },
@@ -146,7 +147,7 @@ const ofChain = labTest<PrimaryBackup>({
   },
 });
 
-const ofRegister = labTest<PrimaryBackup>({
+const ofRegister = example({
   id: 'D11',
   title: 'a client finishes its command while new requests keep coming',
   reading: { work: 'attiya-1995', section: 'the unbounded emulator' },

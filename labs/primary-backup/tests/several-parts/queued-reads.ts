@@ -1,6 +1,6 @@
 // Parts B to D: a read arrives while an answer to an earlier command of its client is under way.
 
-import { labTest, type LabTest, type Subject } from '@netsplit/harness';
+import type { LabTest, Subject } from '@netsplit/harness';
 import type { PrimaryBackup } from '../../contract.ts';
 import { PING_EVERY_MS, ROUND_TRIP_MS } from '../../given.ts';
 import { whyUnanswered } from '../causes/stall.ts';
@@ -10,6 +10,7 @@ import { MANY_EVENTS } from '../long-runs.ts';
 import type { Service } from '../service.ts';
 import { type AnyStore, storeOfB, storeOfC, storeOfD } from '../stores.ts';
 import { told } from '../told.ts';
+import { example } from '../test-kinds.ts';
 
 /** How long the answers to c1 take. */
 const SLOW_MS = 200;
@@ -89,7 +90,7 @@ async function readAnotherKey(store: AnyStore, subject: Subject<PrimaryBackup>):
 }
 
 const queuedRead = (id: string, store: AnyStore): LabTest =>
-  labTest<PrimaryBackup>({
+  example({
     id,
     title: 'a read does not get the result of an earlier command of its client',
     reading: store.reading,

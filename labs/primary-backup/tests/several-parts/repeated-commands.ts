@@ -1,11 +1,12 @@
 // Parts B and C: a command arrives again, and other commands have taken effect in between.
 
-import { labTest, type LabTest, type Subject } from '@netsplit/harness';
+import type { LabTest, Subject } from '@netsplit/harness';
 import type { PrimaryBackup } from '../../contract.ts';
 import { type Command, PING_EVERY_MS } from '../../given.ts';
 import { ANSWER_WITHIN_MS, answerTo, append, done, expectValue, get } from '../clients.ts';
 import { expectLinearizable } from '../history.ts';
 import { both, join, type Pair, pairOfB, pairOfC } from '../pair.ts';
+import { example } from '../test-kinds.ts';
 
 const reading = { work: 'lee-2015', section: 'completion record durability' };
 
@@ -64,7 +65,7 @@ async function writeLateAfterACopy(
 }
 
 const lateCommand = (id: string, pair: Pair): LabTest =>
-  labTest<PrimaryBackup>({
+  example({
     id,
     title: 'a command that arrives again after the next one of its client has no second effect',
     reading,
@@ -95,7 +96,7 @@ const lateCommand = (id: string, pair: Pair): LabTest =>
     },
   });
 
-const firstAnswer = labTest<PrimaryBackup>({
+const firstAnswer = example({
   id: 'C30',
   title: 'a write whose answer was lost gets the same answer again',
   reading,

@@ -1,7 +1,6 @@
 // Parts B and C: the second server is gone, or has not got the state.
 
-import { explainedTest, labTest, type Violation } from '@netsplit/harness';
-import type { PrimaryBackup } from '../../contract.ts';
+import { explainedTest, type Violation } from '@netsplit/harness';
 import { MASTER, PING_EVERY_MS } from '../../given.ts';
 import type { Finding } from '../causes/explained.ts';
 import { append, done, expectValue, get, put } from '../clients.ts';
@@ -10,8 +9,9 @@ import { expectLinearizable } from '../history.ts';
 import { both, pairOfB, pairOfC } from '../pair.ts';
 import { invariants } from '../part-b.ts';
 import { cutOff, NEXT_VIEW_WITHIN_MS, reachView, type Service } from '../service.ts';
+import { example } from '../test-kinds.ts';
 
-const noOtherBackup = labTest<PrimaryBackup>({
+const noOtherBackup = example({
   id: 'B33',
   title: 'a write that waits for a crashed backup is answered in the view without a backup',
   reading: pairOfB.reading,
@@ -26,7 +26,7 @@ const noOtherBackup = labTest<PrimaryBackup>({
   },
 });
 
-const backupOfThePromoted = labTest<PrimaryBackup>({
+const backupOfThePromoted = example({
   id: 'B34',
   title: 'the backup of a promoted server does not take over without the state',
   reading: pairOfB.reading,
@@ -47,7 +47,7 @@ const backupOfThePromoted = labTest<PrimaryBackup>({
   },
 });
 
-const stateOfAnEarlierPlace = labTest<PrimaryBackup>({
+const stateOfAnEarlierPlace = example({
   id: 'C33',
   title: 'a server that had the state only in an earlier place does not become head',
   reading: pairOfC.reading,

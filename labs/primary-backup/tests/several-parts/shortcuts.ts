@@ -1,12 +1,13 @@
 // Parts B and C: a command seems to need less care, because it changes nothing or has an empty result.
 
-import { labTest, type LabTest, type Subject } from '@netsplit/harness';
+import type { LabTest, Subject } from '@netsplit/harness';
 import type { PrimaryBackup } from '../../contract.ts';
 import { MASTER, PING_EVERY_MS } from '../../given.ts';
 import { ANSWER_WITHIN_MS, answerTo, append, done, expectValue, get, put } from '../clients.ts';
 import { expectLinearizable } from '../history.ts';
 import { both, join, type Pair, pairOfB, pairOfC } from '../pair.ts';
 import { cutOff, NEXT_VIEW_WITHIN_MS } from '../service.ts';
+import { example } from '../test-kinds.ts';
 
 /** Two equal appends and two puts of one key wait at s1 together. */
 async function similarWrites(pair: Pair, subject: Subject<PrimaryBackup>): Promise<void> {
@@ -59,7 +60,7 @@ async function readAtTheFirstServer(pair: Pair, subject: Subject<PrimaryBackup>)
 }
 
 const latePut = (id: string, pair: Pair): LabTest =>
-  labTest<PrimaryBackup>({
+  example({
     id,
     title:
       'a write takes effect once, also an empty one, one of the present value, or one like another',
@@ -90,7 +91,7 @@ const latePut = (id: string, pair: Pair): LabTest =>
   });
 
 const replacedLeader = (id: string, pair: Pair): LabTest =>
-  labTest<PrimaryBackup>({
+  example({
     id,
     title: `a replaced ${pair.leader} answers no command alone, not even one that changes nothing`,
     reading: pair.reading,
@@ -121,7 +122,7 @@ const replacedLeader = (id: string, pair: Pair): LabTest =>
     },
   });
 
-export const repeatedRead = labTest<PrimaryBackup>({
+export const repeatedRead = example({
   id: 'B47',
   title: 'the retry of a read does not show a write that the backup lacks',
   reading: pairOfB.reading,
@@ -171,7 +172,7 @@ async function readAfterALateWrite(subject: Subject<PrimaryBackup>): Promise<voi
   );
 }
 
-const waitingRead = labTest<PrimaryBackup>({
+const waitingRead = example({
   id: 'C42',
   title: 'a late answer of the master or a late write does not let a replaced tail answer a read',
   reading: { work: 'lampson-1996', section: 'leases' },

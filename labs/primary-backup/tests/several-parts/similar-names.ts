@@ -1,9 +1,9 @@
 // Parts B and C: the name of one server begins with that of another.
 
-import { labTest, type LabTest } from '@netsplit/harness';
-import type { PrimaryBackup } from '../../contract.ts';
+import type { LabTest } from '@netsplit/harness';
 import { done, expectValue, put } from '../clients.ts';
 import { join, type Pair, pairOfB, pairOfC } from '../pair.ts';
+import { example } from '../test-kinds.ts';
 
 const SERVERS = Array.from({ length: 11 }, (_, at) => `s${at + 1}`);
 
@@ -13,7 +13,7 @@ const ROLES = {
 };
 
 const twoServers = (id: string, pair: Pair): LabTest =>
-  labTest<PrimaryBackup>({
+  example({
     id,
     title: 's1 and s11 are two servers, and each takes over from the other',
     reading: pair.reading,

@@ -1,11 +1,11 @@
 // Parts B and C: the contract asks for one output for each copy of the state.
 
-import { labTest, type LabTest } from '@netsplit/harness';
-import type { PrimaryBackup } from '../../contract.ts';
+import type { LabTest } from '@netsplit/harness';
 import { PING_EVERY_MS } from '../../given.ts';
 import { done, put } from '../clients.ts';
 import { type Pair, pairOfB, pairOfC } from '../pair.ts';
 import { NEXT_VIEW_WITHIN_MS, type Service } from '../service.ts';
+import { example } from '../test-kinds.ts';
 
 /** Heals the network. From now on, it repeats each message from s1 to s2. */
 function healAndDouble(cluster: Service): void {
@@ -16,7 +16,7 @@ function healAndDouble(cluster: Service): void {
 
 function oneOutput(id: string, pair: Pair, output: 'copied' | 'joined'): LabTest {
   const once = `Say output('${output}', …) only when you take the state. A message with the state may arrive twice, and the second one changes nothing.`;
-  return labTest<PrimaryBackup>({
+  return example({
     id,
     title: `a server outputs '${output}' when it takes the state, and not before or again`,
     reading: pair.reading,

@@ -1,6 +1,6 @@
 // Parts B and C: a copy of the state has to arrive, and to replace what an earlier part has left.
 
-import { labTest, type LabTest, type Subject } from '@netsplit/harness';
+import type { LabTest, Subject } from '@netsplit/harness';
 import type { PrimaryBackup } from '../../contract.ts';
 import { PING_EVERY_MS } from '../../given.ts';
 import { answerTo, append, done, expectValue, get, put } from '../clients.ts';
@@ -8,6 +8,7 @@ import { leaveTimeToCopy } from '../copy.ts';
 import { both, join, type Pair, pairOfB, pairOfC } from '../pair.ts';
 import { cutOff, NEXT_VIEW_WITHIN_MS } from '../service.ts';
 import { repeatAnEmptyWrite } from './lost-answers.ts';
+import { example } from '../test-kinds.ts';
 
 /** s2 takes the state, and its confirmation is lost. Then a write comes, so the next copy may be newer than the one that s2 has. */
 async function writeBetweenTwoCopies(subject: Subject<PrimaryBackup>): Promise<void> {
@@ -40,7 +41,7 @@ async function writeBetweenTwoCopies(subject: Subject<PrimaryBackup>): Promise<v
   );
 }
 
-export const lostState = labTest<PrimaryBackup>({
+export const lostState = example({
   id: 'B48',
   title: 'the primary serves again after the state or its confirmation was lost',
   reading: pairOfB.reading,
@@ -127,7 +128,7 @@ async function copyACopy(pair: Pair, subject: Subject<PrimaryBackup>): Promise<v
 }
 
 function olderEntries(id: string, pair: Pair): LabTest {
-  return labTest<PrimaryBackup>({
+  return example({
     id,
     title: 'a copy replaces older values and answers, and a copy of a copy still has them all',
     reading: pair.reading,

@@ -1,6 +1,6 @@
 // Parts B and C: one server has a write that nobody has confirmed, and the members change.
 
-import { labTest, type Subject } from '@netsplit/harness';
+import type { Subject } from '@netsplit/harness';
 import type { PrimaryBackup } from '../../contract.ts';
 import { MASTER, PING_EVERY_MS, ROUND_TRIP_MS, VIEW_SERVICE } from '../../given.ts';
 import { explained } from '../causes/explained.ts';
@@ -21,6 +21,7 @@ import {
   service,
   type Service,
 } from '../service.ts';
+import { example } from '../test-kinds.ts';
 
 const work = 'vanrenesse-schneider-2004';
 const reading = { work, section: 'Primary/Backup Protocols' };
@@ -159,7 +160,7 @@ async function returnWithAsManyWrites(subject: Subject<PrimaryBackup>): Promise<
   );
 }
 
-const writeAfterTheCopy = labTest<PrimaryBackup>({
+const writeAfterTheCopy = example({
   id: 'B27',
   title: 'both servers agree on a write that follows an unconfirmed copy or an unconfirmed write',
   reading,
@@ -195,7 +196,7 @@ const writeAfterTheCopy = labTest<PrimaryBackup>({
   },
 });
 
-const formerPrimary = labTest<PrimaryBackup>({
+const formerPrimary = example({
   id: 'B28',
   title: 'a former primary or backup that returns keeps nothing of a write that only it had',
   reading,
@@ -216,7 +217,7 @@ const formerPrimary = labTest<PrimaryBackup>({
   },
 });
 
-const formerHead = labTest<PrimaryBackup>({
+const formerHead = example({
   id: 'C27',
   title: 'a former head that returns keeps nothing of a write that only it had',
   reading: chainReading,
@@ -272,7 +273,7 @@ async function returnBehindTheGap(subject: Subject<PrimaryBackup>, startMs: numb
   );
 }
 
-const writeBehindAGap = labTest<PrimaryBackup>({
+const writeBehindAGap = example({
   id: 'C28',
   title: 'a write that waits behind a gap when the head fails takes effect once',
   reading: chainReading,

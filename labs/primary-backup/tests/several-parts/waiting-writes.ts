@@ -1,12 +1,13 @@
 // Parts B and C: writes of one key wait together, so a server may send them as one batch, or side by side.
 
-import { labTest, type LabTest, type Subject } from '@netsplit/harness';
+import type { LabTest, Subject } from '@netsplit/harness';
 import type { PrimaryBackup } from '../../contract.ts';
 import { PING_EVERY_MS, ROUND_TRIP_MS } from '../../given.ts';
 import { answerTo, append, done, expectValue, get, put } from '../clients.ts';
 import { expectLinearizable } from '../history.ts';
 import { both, type Pair, pairOfB, pairOfC } from '../pair.ts';
 import { cutOff } from '../service.ts';
+import { example } from '../test-kinds.ts';
 
 /** The first write keeps the others waiting. The answers to the appends show which writes came before them. */
 const WRITES = [put('y', 'z'), put('x', 'a'), append('x', 'b'), append('x', 'c'), put('x', 'd')];
@@ -44,7 +45,7 @@ async function overtakeAPut(pair: Pair, subject: Subject<PrimaryBackup>): Promis
 }
 
 const overwritten = (id: string, pair: Pair): LabTest =>
-  labTest<PrimaryBackup>({
+  example({
     id,
     title: 'a write that a later one has replaced is not done again after a fail-over',
     reading: { work: 'lee-2015', section: 'completion record durability' },
