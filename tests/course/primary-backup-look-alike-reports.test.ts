@@ -1,10 +1,14 @@
+import { runTests } from '@netsplit/harness';
 import { expect, test } from 'vitest';
-import { type Edit, findingWith } from './edited-reference.ts';
+import { type Edit, editedReference, findingWith, testsOf } from './edited-reference.ts';
 
 // Several mistakes fail the same test. The advice has to fit the one that the run shows.
 
 const VIEW_SERVICE = 'view-service.ts';
 const FROM_THE_PRIMARY = 'isSame(this.view.primary, { server: from, life }) && ';
+
+const NO_PINGS: Edit = ['server.ts', '    this.onTimer();', ''];
+const TAKES_NO_REQUEST = ['this.waiting.push({ id, command });', 'return;'] as const;
 
 test.each<[string, string, Edit[], RegExp]>([
   [
@@ -39,12 +43,6 @@ test.each<[string, string, Edit[], RegExp]>([
     /has not replied since.*also if it keeps its own value/,
   ],
   [
-    'D33',
-    'a client that does nothing with a request',
-    [['register-client.ts', 'this.waiting.push({ id, command });', '']],
-    /First make D1 pass: c1 has asked no server/,
-  ],
-  [
     'D17',
     'a writer that stops when it hears its own value',
     [
@@ -60,3 +58,42 @@ test.each<[string, string, Edit[], RegExp]>([
   const { sentence, advice } = await findingWith('primary-backup', edits, id);
   expect(`${sentence}. ${advice}`).toMatch(said);
 });
+
+test.each<[string, string, string, Edit]>([
+  ['B28', 'A1', 'no server pings', NO_PINGS],
+  ['B11', 'A1', 'no server pings', NO_PINGS],
+  ['B28', 'B1', 'no client asks', ['client.ts', ...TAKES_NO_REQUEST]],
+  ['C27', 'C1', 'no server pings', ['chain-server.ts', '    this.onTimer();', '']],
+  ['C27', 'C1', 'no client asks', ['chain-client.ts', ...TAKES_NO_REQUEST]],
+  ['D7', 'D1', 'no client asks', ['register-client.ts', ...TAKES_NO_REQUEST]],
+  ['D33', 'D1', 'no client asks', ['register-client.ts', ...TAKES_NO_REQUEST]],
+  ['D27', 'D1', 'no server replies', ['register-server.ts', 'this.send(', 'void (']],
+])('%s sends the student to %s if %s', async (id, first, _mistake, edit) => {
+  const subject = await editedReference('primary-backup', [edit], 'replaceAll');
+  const tests = (await testsOf('primary-backup')).filter((one) => [id, first].includes(one.id));
+  const results = await runTests({ tests, subject, runs: 20, twice: false });
+  const [ofTheFirst, ofTheLater] = results.map(({ failure }) => failure?.advice);
+  expect(ofTheFirst).not.toContain('First make');
+  expect(ofTheLater).toMatch(new RegExp(`^First make ${first} pass\\.`));
+  expect(ofTheLater).not.toContain('General advice');
+});
+
+test.each<[string, Edit]>([
+  ['B38', ['server.ts', 'if (this.copiedIn !== view) {', 'if (store.length > 100) return; $&']],
+  [
+    'C39',
+    [
+      'chain-server.ts',
+      'const since = this.own()?.since;',
+      'if (message.store.length > 100) return; $&',
+    ],
+  ],
+])(
+  '%s speaks of the copy if a large state never arrives whole',
+  { timeout: 60_000 },
+  async (id, edit) => {
+    const { advice } = await findingWith('primary-backup', [edit], id);
+    expect(advice).toMatch(/sends each piece again/);
+    expect(advice).not.toMatch(/queue/);
+  },
+);

@@ -44,6 +44,18 @@ export function unsentValues(cluster: Service, { kind }: Violation): Finding | u
   };
 }
 
+/** Finds a new server that hears from the one before it, and never gets the whole of a large state. */
+export function unfinishedCopy(cluster: Service, { kind }: Violation): Finding | undefined {
+  const [from, to] = lineUpsOf(cluster).at(-1)?.servers.slice(-2) ?? [];
+  if (kind !== 'stalled' || from === undefined || to === undefined) return undefined;
+  const place = placeWithoutState(cluster, to);
+  if (place === undefined || new Traffic(cluster).arrivals(from, to, place.act.event).length === 0)
+    return undefined;
+  return {
+    advice: `The copy to ${to} does not end. If the state travels in pieces, check that ${from} sends each piece again until ${to} has that very piece: the confirmation of one says nothing of the others. Cut the pieces once for each copy. Pieces that are cut after a write may differ in number and content.`,
+  };
+}
+
 /** Part C. Finds a server that has returned to the chain, hears the master, and does not keep asking for the state. */
 export function unaskedState(cluster: Service, { kind }: Violation): Finding | undefined {
   if (kind !== 'stalled') return undefined;

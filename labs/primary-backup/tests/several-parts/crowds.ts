@@ -5,6 +5,7 @@ import type { PrimaryBackup } from '../../contract.ts';
 import { PING_EVERY_MS } from '../../given.ts';
 import { queuedRetries } from '../causes/backlog.ts';
 import { explained } from '../causes/explained.ts';
+import { unfinishedCopy } from '../causes/unsent-state.ts';
 import { answerTo, append, done, expectValue, get, put } from '../clients.ts';
 import { expectLinearizable } from '../history.ts';
 import { MANY_EVENTS } from '../long-runs.ts';
@@ -151,7 +152,7 @@ const longNames = example({
 });
 
 export const crowds = {
-  B: explained([crowd('B38', storeOfB, pairOfB)], queuedRetries),
-  C: [crowd('C39', storeOfC, pairOfC)],
+  B: explained([crowd('B38', storeOfB, pairOfB)], queuedRetries, unfinishedCopy),
+  C: explained([crowd('C39', storeOfC, pairOfC)], unfinishedCopy),
   D: [crowd('D22', storeOfD), longNames],
 };
