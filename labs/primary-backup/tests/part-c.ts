@@ -13,6 +13,7 @@ import { expectedReadMs, expectedUpdateMs, measuredMs } from './part-c/latency.t
 import type { Asked, Service } from './service.ts';
 import { told } from './told.ts';
 import { wrongServer } from './causes/wrong-server.ts';
+import { confirmAgain } from './part-c/repeated-confirmation.ts';
 import { example } from './test-kinds.ts';
 
 const invariants = chainRules;
@@ -176,6 +177,7 @@ const theMiddleFails = example({
     await expectValue(cluster, 'c3', 'x', 'abcd', 'each was appended once');
     expectLinearizable(cluster);
     for (const loss of LOSSES_OF_THE_SECOND_WRITE) await confirmOneOfTwo(subject, loss);
+    await confirmAgain(subject);
   },
 });
 
@@ -500,11 +502,14 @@ const recoveryIsShort = example({
     // In a longer chain, a retry reaches the head before the confirmation of the new tail does. So it cannot make up for a missing answer.
     const longer = await chainOf(subject, { servers: 4, clients: 3, invariants });
     await expectShortDelay(longer, 's4', 'write', true);
+    // Here a server in the middle gets the whole list Sent, and has to pass it on.
+    const withMiddle = await chainOf(subject, { servers: 4, clients: 3, invariants });
+    await expectShortDelay(withMiddle, 's2', 'write', true);
   },
 });
 
 const ALL_OF_SENT =
-  'Several commands wait here, and none of them may wait for a timer. When the chain changes, a server sends its whole list Sent to the next server, and a new tail answers every write in it.';
+  'Several commands wait here, and none of them may wait for a timer. When the chain changes, a server sends its whole list Sent to the next server. That one passes each new write on at once, and a new tail answers every write in the list.';
 
 /** A server crashes, and each client gets a command at that moment. */
 async function expectShortDelay(
