@@ -20,6 +20,8 @@ import { restartedHelper } from '../../part-b/restarted-helper.ts';
 import { interruptedHelper } from '../../part-b/interrupted-helper.ts';
 import { silentHelper } from '../../several-parts/silent-links.ts';
 import { manyUncertain } from '../../part-b/many-uncertain.ts';
+import { twoSurvivors } from '../../part-b/two-survivors.ts';
+import { promptHelp } from '../../part-b/prompt-help.ts';
 import { busyThreePhases } from '../../several-parts/busy-nodes.ts';
 
 export const explainedB: readonly LabTest[] = [
@@ -44,4 +46,6 @@ export const explainedB: readonly LabTest[] = [
   silentHelper,
   manyUncertain,
   busyThreePhases,
+  twoSurvivors,
+  promptHelp,
 ];
