@@ -18,6 +18,10 @@ export const loneAbort: Explainer<Transactions> = (cluster, { kind, sentence }) 
     (act) => act.node === node && act.to !== COORDINATOR && act.event < event,
   );
   if (yes === undefined || !isOnATimer || toOthers.length > 0) return undefined;
+  // A participant that committed before it, and had sent it nothing, made the first mistake.
+  const first = /, but (p\d+) had committed/.exec(sentence)?.[1];
+  const told = cluster.sent((act) => act.node === first && act.to === node);
+  if (first !== undefined && told.length === 0) return undefined;
   return {
     sentence: `${node} had voted yes in #${yes.event}, and aborted on a timer in #${event}, before any message to another participant`,
     advice: `Look at the timer of #${event}. If ${node} set it when the work came, the yes has to end it. After its yes, a participant decides only in a turn of its own as the new coordinator, and first brings the others to its state.`,

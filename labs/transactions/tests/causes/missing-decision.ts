@@ -68,7 +68,7 @@ function withoutVote(
   return {
     sentence: `${sentence}, although a message came in #${first.event}`,
     at: first,
-    advice: `Output 'prepared' before a yes, and 'decided' on an abort. ${alone}`,
+    advice: `If that message led to a vote or an abort, its output is missing. Output 'prepared' before a yes, and 'decided' on each abort, also on an abort for an asker. ${alone}`,
   };
 }
 

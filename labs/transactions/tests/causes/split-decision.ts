@@ -33,7 +33,7 @@ function beforeAllKnew(cluster: Run, first: string, other: string, decided: numb
       ? {
           sentence: `Between the votes and its decision, ${first} sent ${other} nothing`,
           advice:
-            'Between the votes and the commit, the coordinator announces to all participants that all have voted yes.',
+            'Between the votes and the commit, the coordinator announces to all participants that all have voted yes. Its answer is a decision too, so it answers only when all must have that message.',
         }
       : {
           sentence: `${first} decided on its own, and had sent ${other} nothing before`,

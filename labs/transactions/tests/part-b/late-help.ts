@@ -4,6 +4,7 @@ import { labTest } from '@netsplit/harness';
 import type { Transactions } from '../../contract.ts';
 import { PATIENCE_MS } from '../../given.ts';
 import { TWO_PHASE } from '../../scenarios/clusters.ts';
+import { unhelpedVoter } from '../causes/unhelped-voter.ts';
 import {
   ATOMIC_COMMITMENT as reading,
   begin,
@@ -28,6 +29,11 @@ async function hearsNothingForLong(cluster: Run): Promise<void> {
   // No reply of c1 is under way any more.
   await cluster.runFor(20);
   cluster.heal();
+  await cluster.runUntil(() => cluster.outputs('decided').some(({ node }) => node === 'p2'), {
+    withinMs: WITHIN_MS,
+    what: "p2 learns the outcome and outputs 'decided'",
+    cause: () => unhelpedVoter(cluster),
+  });
   await settle(cluster);
 }
 

@@ -1,9 +1,10 @@
 // Part B. The rule of B12, with more participants.
 
-import { labTest } from '@netsplit/harness';
+import { explainedTest, labTest } from '@netsplit/harness';
 import type { Fault } from '@netsplit/simulator';
 import type { Transactions } from '../../contract.ts';
 import { nodesOf } from '../../scenarios/clusters.ts';
+import { loneAbort } from '../causes/lone-abort.ts';
 import { agreement, ATOMIC_COMMITMENT, begin, settle, validity } from '../commit-rules.ts';
 import { crashPoints, spread } from '../run.ts';
 import { expectNobodyUncertain } from './uncertain.ts';
@@ -16,7 +17,7 @@ const spec = {
   network: { delayMs: 5 },
 };
 
-export const manyUncertain = labTest<Transactions>({
+const test = labTest<Transactions>({
   id: 'B17',
   title: 'with three phases, a new coordinator leaves none of five participants uncertain',
   reading: ATOMIC_COMMITMENT,
@@ -32,3 +33,5 @@ export const manyUncertain = labTest<Transactions>({
     for (const crash of spread(crashPoints(await runWith(), ['c1']), 15)) await runWith(crash);
   },
 });
+
+export const manyUncertain = explainedTest<Transactions>(test, loneAbort);
