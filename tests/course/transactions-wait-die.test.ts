@@ -81,9 +81,11 @@ const WAIT_DIE: Edit = [
   }`,
 ];
 
-test('G3, G33, G40, G43 and G46 to G48 accept wait-die', async () => {
+test('G3, G33, G40, G43, G46 to G48, G50 and G51 accept wait-die', async () => {
   expect(
-    sentencesOf(await failuresWith('transactions', [WAIT_DIE], 'G3 G33 G40 G43 G46 G47 G48')),
+    sentencesOf(
+      await failuresWith('transactions', [WAIT_DIE], 'G3 G33 G40 G43 G46 G47 G48 G50 G51'),
+    ),
   ).toEqual([]);
 });
 
