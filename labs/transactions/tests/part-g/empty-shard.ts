@@ -44,10 +44,18 @@ export const emptyShard = labTest<Transactions>({
       ],
     });
     await answered(cluster, cluster.request('c1', transact('read x, read y')));
+    // While a decision is still repeated, it would free the lock of a late message.
+    await cluster.runFor(500);
     for (const move of ['g3 g3 g3', 'g1 g2 g3']) {
       cluster.request(MASTER, assign(move));
       await cluster.runFor(MOVE_MS);
     }
+    await answeredIn(
+      cluster,
+      cluster.request('c2', transact('read x2, read y2')),
+      'The shards of x and y went to g3 and back, and no other transaction uses its keys',
+      'A move has not ended. First make G6 pass. One configuration may take several shards from a group, and give them to different groups. Keep each until its own new group has it, also a shard without data.',
+    );
     await cluster.runFor(Math.max(0, LATE_MS + 300 - cluster.nowMs));
     const writer = cluster.request('c2', transact('append x, append y'));
     await answeredIn(

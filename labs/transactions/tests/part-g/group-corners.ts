@@ -85,6 +85,12 @@ export const groupCorners: readonly LabTest[] = [
             `Only server ${place + 1} of each group runs, and c1 has two open transactions`,
             'Clients and servers try every server of a group. A client keeps the state and the timer of each transaction apart.',
           );
+        await answeredIn(
+          cluster,
+          cluster.request('c2', transact('append x, append y, append z')),
+          `Only server ${place + 1} of each group runs. r1 and r2 have their answers, and may still hold a lock`,
+          'Each kind of message must reach every server of a group in the end, a decision too.',
+        );
       }
       await loneServers(subject);
     },

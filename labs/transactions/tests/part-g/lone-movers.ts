@@ -49,8 +49,8 @@ export const loneMovers = labTest<Transactions>({
   reading: { work: 'corbett-2012', section: '2.2 Directories and Placement' },
   guide: 'First make G6 and G29 pass.',
   run: async (subject) => {
-    for (const place of [0, 1]) {
-      const cluster = store(subject, { network: { delayMs: 5 } });
+    for (const place of [0, 1, 2]) {
+      const cluster = store(subject, { nodes: groups(3), network: { delayMs: 5 } });
       await cluster.runFor(1);
       const servers = cluster.nodesOf('server');
       for (const server of servers)

@@ -58,7 +58,7 @@ export async function lostAnswer(subject: Subject<Transactions>): Promise<void> 
 
 export async function cutDuringAMove(subject: Subject<Transactions>): Promise<void> {
   const advice =
-    'Repeat the messages of a move with no limit on the tries. The old group keeps the shard until the new one has it, however much time or however many configurations pass.';
+    'Repeat the messages of a move with no limit on the tries. The old group keeps the shard until the new one has it, however much time or however many configurations pass. The new group takes no further configuration until then.';
   const cluster = longCluster(subject, GROUPS, advice);
   await commits(cluster, 'c1', WRITER);
   await cluster.runFor(200);
