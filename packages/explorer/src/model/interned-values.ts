@@ -21,6 +21,8 @@ export class InternedValues {
   readonly #compositeValues: unknown[] = [];
   /** The integers of the shared objects. Most values in a state are unchanged, and found here. */
   readonly #known = new Map<object, number>();
+  /** Further objects for some integers. */
+  readonly #copies = new Map<number, unknown[]>();
   /** A reusable row for each depth of nesting. */
   readonly #rows: Row[] = [];
   readonly #keepsOrder: boolean;
@@ -81,6 +83,18 @@ export class InternedValues {
   /** The value with this integer. */
   value(part: number): unknown {
     return (part & 1) === 1 ? this.#scalarValues[part >> 1] : this.#compositeValues[part >> 1];
+  }
+
+  /** Another object that equals {@link value}. It is always the same one for an `index`, and shares nothing with the others. */
+  copy(part: number, index: number): unknown {
+    let copies = this.#copies.get(part);
+    if (copies === undefined) this.#copies.set(part, (copies = []));
+    if (copies[index] === undefined) {
+      const copy = structuredClone(this.value(part)) as object;
+      copies[index] = copy;
+      this.#known.set(copy, part);
+    }
+    return copies[index];
   }
 
   /**
@@ -200,6 +214,9 @@ export class InternedValues {
     }
   }
 }
+
+/** Whether an integer stands for an object, a list, a Map or a Set. */
+export const isObjectPart = (part: number): boolean => (part & 1) === 0;
 
 /** Inserts a pair at the end, or in the order of its key. Pairs are few and usually arrive in order. */
 function insert(row: Row, key: number, element: number, isLast: boolean): void {

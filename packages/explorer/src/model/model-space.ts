@@ -5,7 +5,7 @@ import { NO_ACTION, type Found, type Space } from '../space/space.ts';
 import { valueText } from '../text/value-text.ts';
 import { throwAtMutation } from './find-mutation.ts';
 import type { Model } from './model.ts';
-import { InternedValues } from './interned-values.ts';
+import { InternedValues, isObjectPart } from './interned-values.ts';
 import { hasSameOrder } from './key-order.ts';
 import { OrderCheck } from './order-check.ts';
 import { type Fields, isRecord, type Shape, Shapes, WHOLE } from './shape.ts';
@@ -110,7 +110,7 @@ export class ModelSpace<State, Action> implements Space<State, Action> {
     if (shape.number === WHOLE) return this.#parts.value(words[1] ?? 0) as State;
     const state: Record<string, unknown> = {};
     for (let column = 1; column < length; column++) {
-      state[shape.keys[column - 1] as string] = this.#parts.value(words[column] as number);
+      state[shape.keys[column - 1] as string] = this.#fieldAt(words, column);
     }
     return state as State;
   }
@@ -127,6 +127,14 @@ export class ModelSpace<State, Action> implements Space<State, Action> {
 
   text(state: State): string {
     return valueText(state);
+  }
+
+  /** Equal fields get different objects. `structuredClone` would keep them one, and a change of one field would change both. */
+  #fieldAt(words: Row['words'], column: number): unknown {
+    const part = words[column] as number;
+    let equals = 0;
+    if (isObjectPart(part)) for (let at = 1; at < column; at++) if (words[at] === part) equals++;
+    return equals === 0 ? this.#parts.value(part) : this.#parts.copy(part, equals - 1);
   }
 
   /** Runs the model again in some states, to check that it is deterministic. */
@@ -218,7 +226,7 @@ export class ModelSpace<State, Action> implements Space<State, Action> {
     if (number === WHOLE) return;
     for (let column = 1; column < length; column++) {
       const key = keys[column - 1] as string;
-      if (Object.is((state as Fields)[key], this.#parts.value(words[column] as number))) continue;
+      if (Object.is((state as Fields)[key], this.#fieldAt(words, column))) continue;
       throw new SpaceFailure(`next() changed the field ${key} of the state it was given.`, {
         hint: CHANGE_HINT,
       });
