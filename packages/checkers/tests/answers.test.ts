@@ -445,7 +445,7 @@ test('a note names an unknown column that has answers', () => {
   const notesOn = (title: string, cell: string) =>
     readHistoryFile(table(`client,op,from,to,${title}`, `a,cas,1,2,${cell}`), 'cas-register').notes;
   expect(notesOn('swapped', 'false').join()).toContain('the column swapped is not read');
-  expect(notesOn('timed_out', 'true').join()).toContain('the column timed_out is not read');
+  expect(notesOn('aborted', 'true').join()).toContain('the column aborted is not read');
   expect(notesOn('region', 'north')).toEqual([]);
 });
 
@@ -528,4 +528,41 @@ test('a model of one’s own gets the result of an event as its output', () => {
   const call = { process: 0, f: 'acquire' };
   const log = json({ ...call, type: 'invoke' }, { ...call, type: 'ok', result: 5 });
   expect(readHistoryFile(log, 'own').history[0]?.output).toBe(5);
+});
+
+test.each([
+  ['success', 'yes', 'no'],
+  ['success', 'Y', 'N'],
+  ['ok', 't', 'f'],
+  ['succeeded', 'true', 'false'],
+  ['timeout', 'false', 'true'],
+  ['timed_out', '', 'yes'],
+  ['failed', '0', '1'],
+  ['exception', '', 'SocketTimeoutException'],
+  ['error_message', '', 'connection reset'],
+  ['http_status', '200', '503'],
+  ['statusCode', '204', '409'],
+])('a write whose %s is not %j but %j may have had no effect', (column, good, bad) => {
+  const log = (end: string): string =>
+    table(
+      `client,op,key,value,${column}`,
+      `a,put,x,1,${good}`,
+      `a,put,x,2,${end}`,
+      `b,get,x,1,${good}`,
+    );
+  expect(holds(log(bad), 'kv')).toBe(true);
+  expect(readHistoryFile(log(bad), 'kv').notes.join()).toContain('counts as unknown');
+  expect(holds(log(good), 'kv')).toBe(false);
+});
+
+test('a limit in a field timeout, and a read with the status 404, are no failures', () => {
+  const lost = (more: object): boolean =>
+    holds(
+      timed({ f: 'put', key: 'x', value: '1', ...more }, { f: 'get', key: 'x', ...more }),
+      'kv',
+    );
+  expect(lost({ timeout: 1 })).toBe(false);
+  expect(lost({ timeout: 500 })).toBe(false);
+  const rows = ['a,put,x,1,200', 'b,get,x,,404'];
+  expect(holds(table('client,op,key,value,http_status', ...rows), 'kv')).toBe(false);
 });

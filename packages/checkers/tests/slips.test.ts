@@ -1,5 +1,5 @@
 // A slip in a history or a model must not let a stale read pass.
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import {
   checkAgreement,
   checkConvergence,
@@ -196,4 +196,34 @@ test('a finding shows an output that should have been true or false', () => {
     [{ kind: 'acquire', owner: 'b' }, { ok: false }],
   );
   expect(findingOf(refusedLock, lock())).toContain('(only false is a refusal)');
+});
+
+/** Two committed transactions that find the same value, and both replace it. */
+const lostUpdate = (found: unknown) =>
+  [1, 2].map((id) => ({
+    id,
+    process: id,
+    outcome: 'ok' as const,
+    steps: [
+      { kind: 'read' as const, key: 'balance', value: found as null },
+      { kind: 'write' as const, key: 'balance', value: id },
+    ],
+  }));
+
+test('a lost update names the initial value that both transactions found', () => {
+  expect(checkIsolation(lostUpdate(100)).anomalies[0]?.why).toContain('both found 100 in balance');
+});
+
+test('a committed read of undefined gets a warning, because it hides anomalies', () => {
+  const warn = vi.spyOn(console, 'warn').mockImplementation(() => undefined);
+  onTestFinished(() => warn.mockRestore());
+  checkIsolation(lostUpdate(null));
+  expect(warn).not.toHaveBeenCalled();
+  checkIsolation(lostUpdate(undefined));
+  expect(warn).toHaveBeenCalledWith(expect.stringContaining('give null for a missing key'));
+});
+
+test('a level in the place of the options is refused', () => {
+  expect(() => checkIsolation([], 'strict-serializable' as never)).toThrow('{ level:');
+  expect(checkIsolation([], 'serializable' as never).verdict).toBe('holds');
 });

@@ -369,6 +369,19 @@ INFO  jepsen.util - 1	:ok	:read	1
     expect((await typed(lab, ...args, '--initial', '1')).exitCode).toBe(2);
   });
 
+  test('--isolation says if a read from the future may be one of the initial value', async () => {
+    const transaction = (found: number, written: number): string =>
+      `{:process 0, :type :invoke, :f :txn, :value [[:r "x" nil] [:w "x" ${written}]]}
+{:process 0, :type :ok, :f :txn, :value [[:r "x" ${found}] [:w "x" ${written}]]}`;
+    const { lab, paths } = withFiles({
+      'one.edn': `${transaction(100, 90)}\n${transaction(90, 100)}`,
+    });
+    const args = ['check', ...paths, '--isolation'];
+    const hint = 'If a register began with a value that was written again later';
+    expect((await typed(lab, ...args)).stdout).toContain(hint);
+    expect((await typed(lab, ...args, '--initial', 'null')).stdout).not.toContain(hint);
+  });
+
   test('gives a lock without a name none', async () => {
     const acquired = (process: number) =>
       ['invoke', 'ok'].map((type) => `{:process ${process}, :type :${type}, :f :acquire}`);

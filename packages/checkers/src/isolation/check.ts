@@ -1,4 +1,4 @@
-import { expectOneOf } from '@netsplit/simulator/parts';
+import { expectOneOf, warnOnce } from '@netsplit/simulator/parts';
 import type { Budget } from '../budget.ts';
 import type { Value } from '../value.ts';
 import { componentsOf, type Walk } from './components.ts';
@@ -9,7 +9,7 @@ import { ANOMALIES, type AnomalyName, type IsolationLevel, isolationLevels } fro
 import { readLists } from './lists.ts';
 import { addRealTime } from './realtime.ts';
 import { readRegisters } from './registers.ts';
-import type { Transaction } from './transaction.ts';
+import { keyText, type Step, type Transaction } from './transaction.ts';
 import { wordsFor } from './words.ts';
 
 /** An order between two transactions, with its reason: `why` reads as a phrase between their names. */
@@ -61,10 +61,15 @@ export interface Isolation {
  */
 export function checkIsolation(
   transactions: readonly Transaction[],
-  { level = 'serializable', initial, ...budget }: IsolationOptions = {},
+  options: IsolationOptions = {},
 ): Isolation {
+  const { level = 'serializable', initial, ...budget } = options;
+  // Nothing may have checked the types.
+  if (typeof options === 'string' && options !== level)
+    throw new RangeError(`checkIsolation() takes options: write { level: '${String(options)}' }`);
   expectOneOf('level', level, isolationLevels);
   expectKnownWords(transactions);
+  warnOfUndefined(transactions);
   const remaining = new RemainingBudget(budget);
   const graph = new DependencyGraph(transactions.length);
   const findings = new Findings(transactions, graph);
@@ -119,6 +124,19 @@ function expectKnownWords(transactions: readonly Transaction[]): void {
     expectOneOf('the outcome of a transaction', outcome, outcomes);
     for (const { kind } of steps) expectOneOf('the kind of a step', kind, kinds);
   }
+}
+
+/** `Map.get` gives undefined for a missing key. Here that means an unknown value, which hides the anomalies of its read. */
+function warnOfUndefined(transactions: readonly Transaction[]): void {
+  const isUndefined = (step: Step): boolean => 'value' in step && step.value === undefined;
+  const found = transactions.find(
+    ({ outcome, steps }) => outcome === 'ok' && steps.some(isUndefined),
+  );
+  const { key } = found?.steps.find(isUndefined) ?? {};
+  if (key === undefined) return;
+  warnOnce(
+    `a committed transaction has the value undefined for ${keyText(key)}, which is not checked: give null for a missing key`,
+  );
 }
 
 function hasLists(transactions: readonly Transaction[]): boolean {

@@ -165,7 +165,7 @@ function order(
       'lost-update',
       [first, transaction],
       () =>
-        `${findings.name(first)} and ${findings.name(transaction)} both found ${textOf(value)} in ${keyText(name)}, and both replaced it`,
+        `${findings.name(first)} and ${findings.name(transaction)} both found ${textOf(read)} in ${keyText(name)}, and both replaced it`,
     );
   }
   for (const { transaction, value } of overwritten) {

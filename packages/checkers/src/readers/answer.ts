@@ -35,7 +35,30 @@ export function answersTruth(kind: string, model: Vocabulary): boolean {
 /** Whether a field such as `ok` or `error` says that an operation went wrong. */
 export function hasTrouble(kind: string, fields: Fields): boolean {
   if (isMissingKey(kind, fields)) return false;
-  return hasError(kind, fields) || flagIn(fieldLike(fields, /^(ok|success)$/i)) === false;
+  const status = String(fieldLike(fields, HTTP_STATUS));
+  return (
+    hasError(kind, fields) ||
+    says(fields, SUCCESS, /^(0|f|false|n|no)$/i) ||
+    says(fields, FAILURE, /^(1|t|true|y|yes)$/i) ||
+    // A number may be the limit of the wait.
+    says(fields, TIMEOUT, /^(t|true|y|yes)$/i) ||
+    (/^[45]\d\d$/.test(status) && !(status === '404' && returnsValue(kind)))
+  );
+}
+
+const SUCCESS = /^(ok|success|succeeded)$/i;
+const FAILURE = /^(failed|timed.?out)$/i;
+const TIMEOUT = /^timeout$/i;
+const HTTP_STATUS = /^(http.?(status|code)|status.?code)$/i;
+const ERROR = /^(err(or)?(.?(message|msg))?|exception)$/i;
+
+/** Whether {@link hasTrouble} reads a field of this name. */
+export function tellsOfTrouble(name: string): boolean {
+  return [SUCCESS, FAILURE, TIMEOUT, HTTP_STATUS, ERROR].some((pattern) => pattern.test(name));
+}
+
+function says(fields: Fields, name: RegExp, value: RegExp): boolean {
+  return Object.keys(fields).some((one) => name.test(one) && value.test(String(fields[one])));
 }
 
 export function hasError(kind: string, fields: Fields): boolean {
@@ -47,7 +70,10 @@ function isMissingKey(kind: string, fields: Fields): boolean {
 }
 
 export function errorIn(fields: Fields): string {
-  return String(fieldLike(fields, /^err(or)?$/i) ?? '');
+  const errors = Object.keys(fields)
+    .filter((name) => ERROR.test(name))
+    .map((name) => String(fields[name] ?? ''));
+  return errors.find((error) => !NO_ERROR.test(error)) ?? errors[0] ?? '';
 }
 
 const NO_ERROR = /^(|-|0|ok|no|false|none|null|nil|<nil>)$/i;

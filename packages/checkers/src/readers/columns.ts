@@ -1,5 +1,6 @@
 // Finds the columns of a table that would turn a verdict without a word.
 
+import { tellsOfTrouble } from './answer.ts';
 import { fieldNames, isFieldName, unitIn } from './field-names.ts';
 import { HistoryFileError } from './problem.ts';
 import { noteOn } from './row-notes.ts';
@@ -24,10 +25,10 @@ export function checkedNames(
 }
 
 /** The readers take these columns by their own titles. */
-const ALSO_READ = /^(isFound|ok|success|err|error|owner)$/i;
+const ALSO_READ = /^(isFound|owner)$/i;
 
 export function isReadColumn(name: string): boolean {
-  return isFieldName(name) || ALSO_READ.test(name);
+  return isFieldName(name) || ALSO_READ.test(name) || tellsOfTrouble(name);
 }
 
 /** A note on a column that is not read, if it has words such as `false` or `timeout`. */

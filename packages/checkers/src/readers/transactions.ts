@@ -109,6 +109,8 @@ function stepsOf({ line, type, fields }: LogEvent): Step[] {
     }
     const common = { key: typeof key === 'string' ? nameOf(key) : JSON.stringify(key) };
     if (kind !== 'read') return { ...common, kind, value: argument as Value };
-    return type === 'ok' ? { ...common, kind, value: argument as Value } : { ...common, kind };
+    return type === 'ok' && argument !== undefined
+      ? { ...common, kind, value: argument as Value }
+      : { ...common, kind };
   });
 }

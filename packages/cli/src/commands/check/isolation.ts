@@ -43,6 +43,8 @@ export function checkIsolationOf(
         ),
       );
     }
+    if (request.initial === undefined && result.anomalies.some(readsFromTheFuture))
+      terminal.say(terminal.colours.yellow(`  ${OF_REWRITTEN_VALUES}`));
     if (result.verdict === 'holds' && transactions.some(writesRegister))
       terminal.say(terminal.colours.dim(`  ${OF_REGISTERS}`));
     const [anomaly] = result.anomalies.toSorted(
@@ -75,6 +77,23 @@ export function checkIsolationOf(
 
 const OF_REGISTERS =
   'Registers may hide an anomaly: their reads do not show the order of all writes. Appends to lists do.';
+
+const OF_REWRITTEN_VALUES =
+  'If a register began with a value that was written again later, this anomaly may be false: add --initial with that value.';
+
+/** Whether a transaction seems to have read the write of one that began after its end. */
+function readsFromTheFuture({ links }: Anomaly): boolean {
+  const hasRead = (reader: Transaction, { kind, key, value }: Transaction['steps'][number]) =>
+    kind === 'write' &&
+    reader.steps.some(
+      (step) => step.kind === 'read' && step.key === key && textOf(step.value) === textOf(value),
+    );
+  return links.some(
+    ({ from, to }) =>
+      (to.returnedAt ?? Infinity) < (from.invokedAt ?? -Infinity) &&
+      from.steps.some((step) => hasRead(to, step)),
+  );
+}
 
 const writesRegister = ({ steps }: Transaction) => steps.some(({ kind }) => kind === 'write');
 
