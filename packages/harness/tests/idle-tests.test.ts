@@ -113,13 +113,24 @@ test('a property gets a warning if each run ends before a message arrives', asyn
   expect(await outcomeOf(property('long', 500))).toEqual({ warnings: '' });
 });
 
+test('a property gets a warning if it has nothing to check', async () => {
+  const empty = clusterProperty({
+    title: 'empty',
+    violates: 'all is well',
+    scene: scene({ nodes: { server: 1 }, faults: [] }),
+  });
+  const { warnings } = await outcomeOf(empty);
+  expect(warnings).toContain('"empty" has no check, invariants or liveness');
+  expect(warnings).toContain('no run of "empty" had a request or a message');
+});
+
 const ends = ({ histories }: ClusterState): number =>
   histories['c1']?.filter(({ kind }) => kind === 'end').length ?? 0;
 const always = (holds: () => unknown) => ({ properties: [{ kind: 'always', name: 'p', holds }] });
 const exploring = (more: object) =>
   clusterExploration({
     id: 'A1',
-    title: 'all runs',
+    title: 'all runs of an idle cluster',
     reading: { work: '', section: '' },
     violates: 'all is well',
     explore: {
@@ -137,6 +148,7 @@ test.each<[string, object]>([
   ['"all are answered" holds from the start', eventually((state) => ends(state) <= 1)],
   ['allows refuses every request', { allows: ({ kind }: ClusterAction) => kind === 'deliver' }],
   ['allows refuses every delivery', { allows: ({ kind }: ClusterAction) => kind === 'request' }],
+  ['nothing can happen after the start', { requests: [] }],
   ['has no properties', { properties: [] }],
 ])('an exploration gets the warning: %s', async (words, more) => {
   const { warnings, failure } = await outcomeOf(exploring(more));

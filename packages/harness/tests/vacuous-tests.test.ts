@@ -61,13 +61,21 @@ class Reporter extends Node<never, never, never, { done: { atMs: number } }> {
 
 const exploreReporters = (more: object) =>
   violationOf(
-    exploring({ properties: [{ kind: 'always', name: 'all agree', holds: () => true }], ...more }),
+    exploring({
+      requests: [{ node: 'a', request: 'read' }],
+      properties: [{ kind: 'always', name: 'all agree', holds: () => true }],
+      ...more,
+    }),
     subjectOf({ store: Reporter }),
   );
 
 async function failureOf(more: object, runs = 2): Promise<string | undefined> {
   const subject = subjectOf({ store: Store });
-  const [result] = await runTests({ tests: [property(more)], subject, runs });
+  const [result] = await runTests({
+    tests: [property({ check: () => {}, ...more })],
+    subject,
+    runs,
+  });
   return result?.failure?.text.replaceAll(/\s+/g, ' ');
 }
 

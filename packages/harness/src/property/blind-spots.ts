@@ -1,4 +1,4 @@
-import type { ClusterResult, ExploredCluster, NodesUsed } from '@netsplit/explorer';
+import type { ExploredCluster, NodesUsed } from '@netsplit/explorer';
 import { warnOnce } from '@netsplit/simulator/parts';
 
 /** Warns if an exploration may have passed only because it hides outputs from its properties, or lacks time or crashes. */
@@ -39,21 +39,6 @@ export function warnOfBlindSpots(
     );
   } else if (missing !== undefined) {
     warnOnce(`no node has the output "${missing}" in this exploration, but ${quoted(hidden)}`);
-  }
-}
-
-/** Warns if an exploration has no properties, or a goal that no run has to reach. */
-export function warnOfIdleProperties(
-  { properties }: { readonly properties: readonly unknown[] },
-  result: ClusterResult,
-): void {
-  if (properties.length === 0)
-    warnOnce('this exploration has no properties, so it checks only that no handler throws');
-  for (const { name, isMetAtStart } of result.properties) {
-    if (isMetAtStart === true)
-      warnOnce(
-        `the goal "${name}" holds from the start, so it checks no run: let it ask for the end, such as the number of answers`,
-      );
   }
 }
 

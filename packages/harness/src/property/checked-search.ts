@@ -1,9 +1,8 @@
 import type { ClusterResult, ClusterSearch } from '@netsplit/explorer';
 import type { Protocol } from '../contract/contract.ts';
 import { NO_LAB, type Subject } from '../subject/subject.ts';
-import { warnOfBlindSpots, warnOfIdleProperties } from './blind-spots.ts';
+import { warnOfBlindSpots } from './blind-spots.ts';
 import type { Exploration } from './exploration.ts';
-import { RefusedActions } from './refused-actions.ts';
 
 /** The second search of code that has passed gets at most this many states, and at most this many times those of the first. */
 const MOST_STATES_AGAIN = 10_000;
@@ -28,14 +27,9 @@ export function checkedSearch<P extends Protocol>(
   };
   const inOrder = (limit: number): ClusterResult =>
     withGoalsDue(finished({ ...cluster, keepsOrder: true }, limit).result());
-  const refused = subject.lab === NO_LAB ? new RefusedActions() : undefined;
-  const search = finished(refused?.watching(cluster) ?? cluster, states);
+  const search = finished(cluster, states);
   const first = withGoalsDue(search.result());
-  if (subject.lab === NO_LAB && !isBroken(first)) {
-    warnOfBlindSpots(cluster, search.nodesUsed);
-    warnOfIdleProperties(cluster, first);
-    refused?.warn();
-  }
+  if (subject.lab === NO_LAB && !isBroken(first)) warnOfBlindSpots(cluster, search.nodesUsed);
   // As `exploreCluster` does. The author of a lab decides this for each test.
   const mayCount =
     subject.lab === NO_LAB && cluster.countsNoOps === undefined && cluster.from === undefined;

@@ -8,10 +8,11 @@ import type { LabTest } from '../testing/lab-test.ts';
 import { partOf, type TestDescription } from '../testing/test-description.ts';
 import type { RunOptions, RunReport } from '../testing/test-run.ts';
 import { TestExecution } from '../testing/test-execution.ts';
-import type { Subject } from '../subject/subject.ts';
+import { NO_LAB, type Subject } from '../subject/subject.ts';
 import { playBroken } from './broken-property.ts';
 import { checkedSearch } from './checked-search.ts';
 import type { BrokenProperty, Exploration } from './exploration.ts';
+import { IdleExploration } from './idle-exploration.ts';
 import { LabFailure } from '../testing/lab-failure.ts';
 import { NO_READING } from '../contract/reading.ts';
 import { Violated } from '../contract/violation.ts';
@@ -120,16 +121,16 @@ async function exploreAll<P extends Protocol>(
     const usual = spec.explore.states ?? DEFAULT_STATES;
     const wanted = options.states ?? usual;
     const states = Math.min(wanted, options.maxStates ?? Infinity);
-    const { properties, distinct, depth, complete, bound, hasHiddenState } = explored(() =>
-      checkedSearch(subject, spec.explore, states),
-    );
+    const idle = subject.lab === NO_LAB ? new IdleExploration(spec.explore) : undefined;
+    const result = explored(() => checkedSearch(subject, idle?.watched ?? spec.explore, states));
+    const { properties, distinct, depth, complete, bound, hasHiddenState } = result;
     seen = { states: distinct, complete };
     // The search is breadth first: all levels before the last are complete.
     if (bound === 'states') seen = { ...seen, steps: Math.max(0, depth - 2) };
     if (bound === 'states' && wanted < usual) seen = { ...seen, isShortened: true };
     if (hasHiddenState === true) seen = { states: distinct, complete: false, hasHiddenState };
     const broken = properties.find(({ verdict }) => verdict === 'violated');
-    if (broken === undefined) return;
+    if (broken === undefined) return idle?.warn(spec.title, result);
     if (broken.kind === 'sometimes' && (await passesInTime(spec, anySubject, options))) {
       seen = { ...seen, neverMet: broken.name };
       return;

@@ -12,6 +12,7 @@ import { checkDrawn } from './drawn-cases.ts';
 import { IdleRules } from './idle-rules.ts';
 import { warnOfSharedState } from './shared-state.ts';
 import { isWithoutRun } from './shrinking.ts';
+import { Traffic } from './traffic.ts';
 
 /** Fewer cases may all be without faults by chance. */
 const ENOUGH_FOR_A_FAULT = 30;
@@ -44,16 +45,13 @@ export async function checkCases<P extends Protocol>(
   // The students of a lab name their own messages.
   const idleRules = anySubject.lab === NO_LAB ? new IdleRules() : undefined;
 
-  let [hasSent, hasDelivered] = [false, false];
+  const traffic = anySubject.lab === NO_LAB ? new Traffic() : undefined;
 
   const runAndMark = (scene: SceneCase<P>): Promise<void> =>
     session.attempt(async () => {
       const cluster = await runCase(spec, subject, scene);
       idleRules?.see(cluster);
-      if (anySubject.lab === NO_LAB && !hasDelivered) {
-        hasSent ||= cluster.sent().length > 0;
-        hasDelivered = cluster.delivered().length > 0;
-      }
+      traffic?.see(cluster);
       for (const { mark, when } of spec.needs) {
         if (asCondition('a need', when(cluster, scene)))
           marks.set(mark, (marks.get(mark) ?? 0) + 1);
@@ -97,9 +95,13 @@ export async function checkCases<P extends Protocol>(
   }
   if (kinds.size > 0 && runs >= ENOUGH_FOR_A_FAULT && session.report().faults === 0)
     warnOnce(`no run of "${title}" had a fault: do its faults need more nodes, or other roles?`);
-  if (runs >= ENOUGH_FOR_A_FAULT && hasSent && !hasDelivered)
-    warnOnce(`no message arrived in any run of "${title}": is its withinMs below the delays?`);
-  if (runs >= ENOUGH_FOR_A_FAULT) idleRules?.warn(title);
+  if (runs >= ENOUGH_FOR_A_FAULT) {
+    traffic?.warn(title);
+    idleRules?.warn(title);
+  }
+  const isEmpty = !spec.check && !spec.liveness && (spec.invariants ?? []).length === 0;
+  if (isEmpty && anySubject.lab === NO_LAB)
+    warnOnce(`"${title}" has no check, invariants or liveness, so only an error fails it`);
   return {
     ...session.report(),
     marks: Object.fromEntries(marks),
