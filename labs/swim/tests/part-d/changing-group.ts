@@ -102,6 +102,13 @@ async function askAboutALaterLife(subject: Subject<Swim>): Promise<void> {
   for (const life of ['m2#2', 'm3#2']) await tell(cluster, [news(life, 'alive')], life);
   losePings(cluster);
   const asked = await nextSent(cluster, 'ping-req');
+  const target = asked.message.kind === 'ping-req' ? asked.message.target : '';
+  cluster.expect(
+    cluster.nodes.includes(target),
+    `m1 sent ${asked.to} a ping-req with "${target}" as \`target\`, and there is no such node`,
+    asked,
+    'The proxy sends its ping to the `target`, and messages go to nodes. Put nodeOf(member) there.',
+  );
   const wrong = sentSince(cluster, asked).find(
     ({ to, message }) => message.kind === 'ping-req' && message.target === to,
   );

@@ -15,6 +15,7 @@ import {
 } from '../puppets.ts';
 import { returnEarly } from './early-return.ts';
 import { spreadInALaterLife } from './later-counts.ts';
+import { refuteInTheNextLife } from './later-refutations.ts';
 import {
   askUnderANewName,
   forwardUnderANewName,
@@ -29,7 +30,7 @@ export const presentName = labTest<Swim>({
   title: 'a later life uses its present name, knows it in an update, and finishes what is open',
   reading: { work: 'das-2002', section: '§3.2, Dissemination Component and Dynamic Membership' },
   guide:
-    "First make D8 pass. this.id names only your first life. Put your present name, identity(this.id, generation), into `from` of every message, and list yourself under it in a 'welcome'.",
+    "First make D8 pass. this.id names only your first life. Put your present name, identity(this.id, generation), into `from` of every message, also of an ack that you forward. List yourself under it in a 'welcome'.",
   run: async (subject) => {
     const cluster = await amongPuppets(subject, 3);
     cluster.crash('m1');
@@ -73,5 +74,7 @@ export const presentName = labTest<Swim>({
     await spreadUnderANewName(subject);
     await forwardUnderANewName(subject);
     await returnEarly(subject);
+    await refuteInTheNextLife(subject, 'confirmation');
+    await refuteInTheNextLife(subject, 'return');
   },
 });
