@@ -70,6 +70,46 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
       "{ this.say(proxy, { kind: 'ping-req', number, target }); if (proxy !== proxies[0]) for (const rumour of this.rumours.values()) rumour.sent -= 1; }",
     ],
   ],
+  [
+    'a forwarded ack that keeps the `from` of the target',
+    'D17',
+    /has "m3#2" as `from`.*also of an ack that you forward/,
+    [
+      'prober.ts',
+      "this.say(errand.asker, { kind: 'ack', number: errand.number, member });",
+      "this.send(errand.asker, { kind: 'ack', number: errand.number, member, from: member, updates: [] });",
+    ],
+  ],
+  [
+    'a ping-req that names a member as its target',
+    'D14',
+    /"m\d#2" as `target`.*nodeOf\(member\)/,
+    ['prober.ts', "'ping-req', number, target", '$&: member'],
+  ],
+  ...['D5', 'D10'].map((id): (typeof MISTAKES)[number] => [
+    'a proxy that forwards an ack to the `from` of the ping-req',
+    id,
+    /no such node.*Messages go to nodes/,
+    ['member.ts', 'this.runErrand(from,', 'this.runErrand(message.from,'],
+  ]),
+  [
+    'a join that is answered with the name of the node',
+    'D3',
+    /answered that it is now m3.*already speaks as m3#2.*into `as`/,
+    ['member.ts', 'as: this.name()', 'as: this.id'],
+  ],
+  [
+    'an errand whose timer looks it up by a text',
+    'A4',
+    /still knew of it.*name of a timer is a string/,
+    ['prober.ts', 'this.forgetErrands();', ''],
+    ['prober.ts', 'this.errands.set(', 'this.setTimer(`${number}`, PERIOD_MS); $&'],
+    [
+      'prober.ts',
+      'else super.onTimer',
+      'else if (!this.errands.delete(timer as never)) super.onTimer',
+    ],
+  ],
 ];
 
 it.for(MISTAKES)('swim reports %s in %s', { timeout: 120_000 }, async ([, id, said, ...edits]) => {

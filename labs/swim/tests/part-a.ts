@@ -338,7 +338,7 @@ async function expectErrandsForgotten(subject: Subject<Swim>, seed: number): Pro
     late === undefined,
     `m1 asked m3 at ${late?.request.atMs} ms to ping m2, and at ${late?.ack.atMs} ms m3 still knew of it and forwarded the ack, when m1 had judged that probe long ago: what m3 remembers for others grows with each ack that never comes`,
     late?.ack,
-    'Remember with each ping for another when it was sent, and forget it when the asker has stopped waiting: after a period.',
+    'Remember with each ping for another when it was sent, and forget it when the asker has stopped waiting: after a period. If a timer does that, check the key that it deletes: the name of a timer is a string, and a Map with numbers as keys has no such key.',
   );
 }
 

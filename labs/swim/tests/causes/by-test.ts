@@ -42,7 +42,7 @@ import { heldRefutation, unjudgedProbe, wrongAnswer } from './lost-refutations.t
 import { hastyRequest, idleNackTimer, missedNack, sharedNackTimer } from './nacks.ts';
 import { ackOfALaterLife, nodeInAnOutput, sentToAMember } from './names.ts';
 import { echoedUpdates, repeatedBelief, replacedNews } from './news-queue.ts';
-import { forgottenFailure, unannouncedName, wrongOwnName } from './own-names.ts';
+import { forgottenFailure, oldNameInAnAnswer, unannouncedName, wrongOwnName } from './own-names.ts';
 import { restartedPeriod, wrongPace } from './pace.ts';
 import { overwrittenAck, stoppedPeriods, unaskedProxies } from './probes.ts';
 import { earlyVerdict, misdirectedErrand, missingAckTimer, secondNumber } from './proxy-steps.ts';
@@ -89,8 +89,13 @@ import {
   waitOfTheFirstGroup,
 } from './wrong-wait.ts';
 
-/** Half-built code fails these tests first. Each explainer relies on the scenes of its tests. */
+/** With part D built, a member may take a new name in any test, and others may then send to that name. */
 export function withCauses(test: LabTest): readonly LabTest[] {
+  return explainedStops(withOwnCauses(test), sentToAMember);
+}
+
+/** Half-built code fails these tests first. Each explainer relies on the scenes of its tests. */
+function withOwnCauses(test: LabTest): readonly LabTest[] {
   switch (test.id) {
     case 'A1':
       return explained(
@@ -115,8 +120,7 @@ export function withCauses(test: LabTest): readonly LabTest[] {
         sometimesTooFew,
       );
     case 'A4':
-      // With part D built, the members of this test take new names.
-      return explained(explainedStops([test], sentToAMember), forgivenSilence);
+      return explained([test], forgivenSilence);
     case 'A5':
       return explained([test], wrongAck, probeOfItself, shortRounds);
     case 'A7':
@@ -192,13 +196,14 @@ export function withCauses(test: LabTest): readonly LabTest[] {
       );
     case 'D3':
       return explained(
-        explainedStops([test], sentToAMember),
+        [test],
         firstNameInAMessage,
         silentAfterJoining,
         nodeInAnOutput,
         wrongOwnName,
         unannouncedName,
         ackOfALaterLife,
+        oldNameInAnAnswer,
       );
     case 'D4':
       return explained(

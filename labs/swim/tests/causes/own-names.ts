@@ -3,7 +3,7 @@
 import type { Explainer, Finding } from '@netsplit/harness';
 import type { Swim } from '../../contract.ts';
 import { generationOf, nodeOf } from '../../given.ts';
-import type { Group, Report } from '../group.ts';
+import type { Group, GroupAct, Report } from '../group.ts';
 import { inWords } from '../puppets.ts';
 
 export const wrongOwnName: Explainer<Swim> = (cluster) => {
@@ -64,6 +64,32 @@ export const unannouncedName: Explainer<Swim> = (cluster) => {
     }
   );
 };
+
+/** A member took a new name on a `join`, and answered with an earlier one. */
+export const oldNameInAnAnswer: Explainer<Swim> = (cluster) => {
+  for (const at of cluster.responses()) {
+    if (at.response.kind !== 'joined') continue;
+    const name = lastOwnName(cluster, at);
+    if (name === undefined || generationOf(name) <= generationOf(at.response.as)) continue;
+    return {
+      sentence: `By its outputs, ${at.node} already speaks as ${name}`,
+      at,
+      advice:
+        "Take the next name first, and then put it into `as` of your answer to 'join'. this.id names only your first life.",
+    };
+  }
+  return undefined;
+};
+
+function lastOwnName(
+  cluster: Group,
+  { node, event }: GroupAct & { node: string },
+): string | undefined {
+  return cluster
+    .outputs('believes')
+    .findLast((act) => act.node === node && act.event <= event && nodeOf(act.data.member) === node)
+    ?.data.member;
+}
 
 /** The test failed at an output that brings a failed member back, after the node had taken a new name. */
 export const forgottenFailure: Explainer<Swim> = (cluster, { kind, event }) => {
