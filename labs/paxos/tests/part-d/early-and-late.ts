@@ -3,7 +3,7 @@
 import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { ReplicatedLog } from '../../contract.ts';
 import { HEARTBEAT_MS, ROUND_TRIP_MS } from '../../given.ts';
-import { ByHand, expectAnAnswer } from '../by-hand.ts';
+import { expectAnAnswer } from '../by-hand.ts';
 import {
   ANSWER_WITHIN_MS,
   append,
@@ -17,7 +17,7 @@ import {
 import { logLaws } from '../log-laws.ts';
 import { holdersOf } from '../part-b/sent-stores.ts';
 import { ALONE_MS, connectOnly, finish, lawsWith } from '../steering.ts';
-import { askOnce } from './ask-once.ts';
+import { MembersByHand } from './members-by-hand.ts';
 import { promiseOfAFormerMember } from './former-member.ts';
 import { nodesWith, OLD, SPARE } from './nodes.ts';
 import { voteOfAReturningMember } from './returning-member.ts';
@@ -94,12 +94,12 @@ const KEEP_THE_PROMISE =
   'In this scene r4 promises a ballot of r5, and then learns of the change that has made it a member. r5 has counted that promise. A change of the members ends no promise.';
 
 /** r1, r4 and r5 are the members, and r1 leads with the promise of r4. Only r4 has missed the change. */
-function unawareMember(subject: Subject<ReplicatedLog>, advice = ALWAYS_SAVE): ByHand {
+function unawareMember(subject: Subject<ReplicatedLog>, advice = ALWAYS_SAVE): MembersByHand {
   const invariants = lawsWith(advice);
-  const hand = new ByHand(subject.cluster({ ...spec, invariants, isByHand: true }));
+  const hand = new MembersByHand(subject.cluster({ ...spec, invariants, isByHand: true }));
   hand.wakeUntilSent('r1');
   hand.roundTrip('r1', 'r2', 'r5');
-  askOnce(hand, 'c1', 'r1', { kind: 'members', replicas: ['r1', 'r4', 'r5'] });
+  hand.askOnce('c1', 'r1', { kind: 'members', replicas: ['r1', 'r4', 'r5'] });
   // A leader may collect commands before it sends them.
   hand.wake('r1', ROUND_TRIP_MS);
   hand.roundTrip('r1', 'r2', 'r5');
@@ -111,14 +111,14 @@ function unawareMember(subject: Subject<ReplicatedLog>, advice = ALWAYS_SAVE): B
   return hand;
 }
 
-function leadWithR5(hand: ByHand): void {
+function leadWithR5(hand: MembersByHand): void {
   hand.wake('r5', 3 * ALONE_MS);
   hand.roundTrip('r5', 'r4');
   hand.lose('r5', 'r4');
 }
 
-function chooseWithR4(hand: ByHand, client: string, leader: string): void {
-  askOnce(hand, client, leader, append('x', client));
+function chooseWithR4(hand: MembersByHand, client: string, leader: string): void {
+  hand.askOnce(client, leader, append('x', client));
   hand.wake(leader, ROUND_TRIP_MS);
   hand.roundTrip(leader, 'r4');
 }

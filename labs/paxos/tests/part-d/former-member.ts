@@ -3,10 +3,9 @@
 import type { Subject } from '@netsplit/harness';
 import type { ReplicatedLog } from '../../contract.ts';
 import { HEARTBEAT_MS, ROUND_TRIP_MS } from '../../given.ts';
-import { ByHand } from '../by-hand.ts';
 import { append } from '../log-cluster.ts';
 import { ALONE_MS, lawsWith } from '../steering.ts';
-import { askOnce } from './ask-once.ts';
+import { MembersByHand } from './members-by-hand.ts';
 import { nodesWith } from './nodes.ts';
 
 const ADVICE =
@@ -19,14 +18,14 @@ export function promiseOfAFormerMember(subject: Subject<ReplicatedLog>): void {
   const spec = { nodes: nodesWith({ clients: 3 }), invariants: lawsWith(ADVICE), isByHand: true };
   for (let fromLast = 1; fromLast <= MOST_MESSAGES; fromLast++) {
     const cluster = subject.cluster(spec);
-    const hand = new ByHand(cluster);
+    const hand = new MembersByHand(cluster);
     hand.wakeUntilSent('r1');
     hand.roundTrip('r1', 'r2');
     for (const [client, command] of [
       ['c1', append('x', 'a')],
       ['c2', { kind: 'members', replicas: ['r1'] }],
     ] as const) {
-      askOnce(hand, client, 'r1', command);
+      hand.askOnce(client, 'r1', command);
       hand.wake('r1', ROUND_TRIP_MS);
       hand.roundTrip('r1', 'r2');
     }
@@ -43,7 +42,7 @@ export function promiseOfAFormerMember(subject: Subject<ReplicatedLog>): void {
     if (answer === undefined) return;
     cluster.take(answer);
     hand.lose('r2', 'r3');
-    askOnce(hand, 'c3', 'r3', append('x', 'b'));
+    hand.askOnce('c3', 'r3', append('x', 'b'));
     hand.wake('r3', ROUND_TRIP_MS);
     // Again, the news of the chosen value may travel beside the vote.
     hand.deliverFirst('r3', 'r2', Infinity);

@@ -3,10 +3,10 @@
 import { invariant, labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { ReplicatedLog } from '../../contract.ts';
 import { HEARTBEAT_MS, LEADER_TIMEOUT_MAX_MS, ROUND_TRIP_MS } from '../../given.ts';
-import { ByHand, expectAnAnswer } from '../by-hand.ts';
+import { expectAnAnswer } from '../by-hand.ts';
 import { append, told } from '../log-cluster.ts';
 import { ALONE_MS, lawsWith } from '../steering.ts';
-import { askOnce } from './ask-once.ts';
+import { MembersByHand } from './members-by-hand.ts';
 import { nodesWith } from './nodes.ts';
 
 const nodes = nodesWith({ clients: 3 });
@@ -22,7 +22,7 @@ const holeAdvice =
 const overlapAdvice =
   'In this scene the promise of r2 names a change and a vote for the next slot, and r2 and r3 are a majority of the new members, too. A promise counts only together with its votes. If you drop the votes at a change, drop the promises too, and ask again.';
 const outsiderAdvice =
-  'In this scene r4 promises before r3 knows that r4 is a member, and names a vote behind the change. If you count such a promise after the change, you need its votes, too. Else ask again.';
+  'In this scene r4 promises before r3 knows that r4 is a member, and names a vote behind the change. If you count such a promise after the change, you need its votes, too, also if it came when you led already. Else ask again.';
 const lateAdvice =
   'In this scene r4 promises an early ballot of r3, and then votes for b. That promise arrives when r3 has applied the change in a later ballot. Behind a change too, a promise counts only for the ballot that it names.';
 const gapAdvice =
@@ -52,11 +52,11 @@ const noAppendIsLost = invariant<ReplicatedLog>(
 function afterAChange(
   subject: Subject<ReplicatedLog>,
   invariants: ReturnType<typeof lawsWith>,
-): ByHand {
-  const hand = new ByHand(subject.cluster({ nodes, invariants, network, isByHand: true }));
+): MembersByHand {
+  const hand = new MembersByHand(subject.cluster({ nodes, invariants, network, isByHand: true }));
   hand.wake('r1');
   hand.roundTrip('r1', 'r3');
-  askOnce(hand, 'c1', 'r1', { kind: 'members', replicas: ['r2', 'r4', 'r5'] });
+  hand.askOnce('c1', 'r1', { kind: 'members', replicas: ['r2', 'r4', 'r5'] });
   hand.roundTrip('r1', 'r3');
   for (let beats = 0; beats < 3; beats++) {
     hand.wake('r1', HEARTBEAT_MS);
@@ -66,22 +66,22 @@ function afterAChange(
 }
 
 /** If r3 asks for several slots at once, the vote for the change comes back last. */
-function leadOldMembers(hand: ByHand): void {
+function leadOldMembers(hand: MembersByHand): void {
   hand.wake('r3', 2 * ALONE_MS);
   hand.roundTrip('r3', 'r2');
   hand.deliverFirst('r3', 'r2', Infinity);
   hand.deliverInReverse('r2', 'r3');
 }
 
-function behindAChange(subject: Subject<ReplicatedLog>, advice = waitAdvice): ByHand {
+function behindAChange(subject: Subject<ReplicatedLog>, advice = waitAdvice): MembersByHand {
   const hand = afterAChange(subject, lawsWith(advice));
   // Only r2 votes for b. Then r4 and r5 choose c for its slot.
   hand.lose('r1', 'r2');
-  askOnce(hand, 'c2', 'r1', append('x', 'b'));
+  hand.askOnce('c2', 'r1', append('x', 'b'));
   hand.roundTrip('r1', 'r2');
   hand.wake('r4');
   hand.roundTrip('r4', 'r5');
-  askOnce(hand, 'c3', 'r4', append('x', 'c'));
+  hand.askOnce('c3', 'r4', append('x', 'c'));
   hand.roundTrip('r4', 'r5');
   leadOldMembers(hand);
   return hand;
@@ -103,10 +103,10 @@ function holeBehindAChange(subject: Subject<ReplicatedLog>): void {
     { ...noAppendIsLost, advice: holeAdvice },
   ]);
   // r4 and r5 choose b. r2 misses that, and votes for c in the next slot.
-  askOnce(hand, 'c2', 'r1', append('x', 'b'));
+  hand.askOnce('c2', 'r1', append('x', 'b'));
   hand.roundTrip('r1', 'r4', 'r5');
   hand.lose('r1', 'r2');
-  askOnce(hand, 'c3', 'r1', append('x', 'c'));
+  hand.askOnce('c3', 'r1', append('x', 'c'));
   hand.roundTrip('r1', 'r2');
   leadOldMembers(hand);
   hand.lose('r3', 'r4');
@@ -122,10 +122,10 @@ function holeBehindAChange(subject: Subject<ReplicatedLog>): void {
 /** The promises that r3 has collected for the old members are also a majority of the new ones. */
 function behindAnOverlap(subject: Subject<ReplicatedLog>): void {
   const invariants = [...lawsWith(overlapAdvice), { ...noAppendIsLost, advice: overlapAdvice }];
-  const hand = new ByHand(subject.cluster({ nodes, invariants, network, isByHand: true }));
+  const hand = new MembersByHand(subject.cluster({ nodes, invariants, network, isByHand: true }));
   hand.wake('r1');
   hand.roundTrip('r1', 'r2');
-  askOnce(hand, 'c1', 'r1', { kind: 'members', replicas: ['r2', 'r3', 'r4'] });
+  hand.askOnce('c1', 'r1', { kind: 'members', replicas: ['r2', 'r3', 'r4'] });
   hand.roundTrip('r1', 'r2');
   // r2 misses the news of the change. Its old promise and that of r4 may be enough for r1.
   hand.lose('r1', 'r2');
@@ -133,52 +133,54 @@ function behindAnOverlap(subject: Subject<ReplicatedLog>): void {
   hand.roundTrip('r1', 'r2', 'r4');
   // r2 and r4 choose b, and only r1 knows.
   hand.lose('r1', 'r2');
-  askOnce(hand, 'c2', 'r1', append('x', 'b'));
+  hand.askOnce('c2', 'r1', append('x', 'b'));
   hand.roundTrip('r1', 'r2', 'r4');
   hand.wake('r3', 2 * ALONE_MS);
   for (let trips = 0; trips < 2; trips++) hand.roundTrip('r3', 'r2');
-  askOnce(hand, 'c3', 'r3', append('x', 'c'));
+  hand.askOnce('c3', 'r3', append('x', 'c'));
   for (let trips = 0; trips < 4; trips++) hand.roundTrip('r3', 'r2');
 }
 
-/** The promise of the new member comes while r3 still counts the old ones. */
-function behindAnOutsider(subject: Subject<ReplicatedLog>): void {
+/** The promise of the new member comes while r3 still counts the old ones: before it leads, or after that. */
+function behindAnOutsider(subject: Subject<ReplicatedLog>, tripsBefore: 0 | 1): void {
   const invariants = [...lawsWith(outsiderAdvice), { ...noAppendIsLost, advice: outsiderAdvice }];
-  const hand = new ByHand(subject.cluster({ nodes, invariants, network, isByHand: true }));
+  const hand = new MembersByHand(subject.cluster({ nodes, invariants, network, isByHand: true }));
   hand.wake('r1');
   hand.roundTrip('r1', 'r2');
-  askOnce(hand, 'c1', 'r1', { kind: 'members', replicas: ['r4'] });
+  hand.askOnce('c1', 'r1', { kind: 'members', replicas: ['r4'] });
   hand.roundTrip('r1', 'r2');
   // r4 misses the news of the change, and chooses b. Only r1 knows that.
   hand.lose('r1', 'r4');
   hand.wake('r1');
   hand.roundTrip('r1', 'r4');
   hand.lose('r1', 'r4');
-  askOnce(hand, 'c2', 'r1', append('x', 'b'));
+  hand.askOnce('c2', 'r1', append('x', 'b'));
   hand.roundTrip('r1', 'r4');
   hand.wake('r3', 2 * ALONE_MS);
-  hand.roundTrip('r3', 'r4');
-  for (let trips = 0; trips < 2; trips++) hand.roundTrip('r3', 'r2');
-  askOnce(hand, 'c3', 'r3', append('x', 'c'));
+  for (let trips = 0; trips < 2; trips++) {
+    if (trips === tripsBefore) hand.roundTrip('r3', 'r4');
+    hand.roundTrip('r3', 'r2');
+  }
+  hand.askOnce('c3', 'r3', append('x', 'c'));
   for (let trips = 0; trips < 2; trips++) hand.roundTrip('r3', 'r4');
 }
 
 /** The promise of the new member is for an earlier ballot, and older than its vote. */
 function latePromiseOfANewMember(subject: Subject<ReplicatedLog>): void {
   const invariants = [...lawsWith(lateAdvice), { ...noAppendIsLost, advice: lateAdvice }];
-  const hand = new ByHand(subject.cluster({ nodes, invariants, network, isByHand: true }));
+  const hand = new MembersByHand(subject.cluster({ nodes, invariants, network, isByHand: true }));
   hand.wakeUntilSent('r3');
   hand.deliverFirst('r3', 'r4', Infinity);
   hand.wake('r1', ALONE_MS);
   hand.roundTrip('r1', 'r2');
-  askOnce(hand, 'c1', 'r1', { kind: 'members', replicas: ['r4'] });
+  hand.askOnce('c1', 'r1', { kind: 'members', replicas: ['r4'] });
   hand.roundTrip('r1', 'r2');
   // r4 misses the news of the change, and chooses b. Only r1 knows that.
   hand.lose('r1', 'r4');
   hand.wake('r1');
   hand.roundTrip('r1', 'r4');
   hand.lose('r1', 'r4');
-  askOnce(hand, 'c2', 'r1', append('x', 'b'));
+  hand.askOnce('c2', 'r1', append('x', 'b'));
   hand.roundTrip('r1', 'r4');
   hand.wake('r3', 3 * ALONE_MS);
   for (let trips = 0; trips < 2; trips++) hand.roundTrip('r3', 'r2');
@@ -186,29 +188,29 @@ function latePromiseOfANewMember(subject: Subject<ReplicatedLog>): void {
   hand.wake('r3', ROUND_TRIP_MS);
   hand.lose('r3', 'r4');
   hand.deliverFirst('r4', 'r3', 1);
-  askOnce(hand, 'c3', 'r3', append('x', 'c'));
+  hand.askOnce('c3', 'r3', append('x', 'c'));
   hand.roundTrip('r3', 'r4');
 }
 
 function changeBehindAHole(subject: Subject<ReplicatedLog>): void {
   const invariants = [...lawsWith(gapAdvice), { ...noAppendIsLost, advice: gapAdvice }];
-  const hand = new ByHand(subject.cluster({ nodes, invariants, network, isByHand: true }));
+  const hand = new MembersByHand(subject.cluster({ nodes, invariants, network, isByHand: true }));
   hand.wake('r1');
   hand.roundTrip('r1', 'r2');
-  askOnce(hand, 'c1', 'r1', append('x', 'a'));
+  hand.askOnce('c1', 'r1', append('x', 'a'));
   hand.roundTrip('r1', 'r2');
   // r4 misses a, and hears that it is the only member from slot 3 on.
   hand.lose('r1', 'r4');
-  askOnce(hand, 'c2', 'r1', { kind: 'members', replicas: ['r4'] });
+  hand.askOnce('c2', 'r1', { kind: 'members', replicas: ['r4'] });
   hand.roundTrip('r1', 'r2');
   hand.deliverFirst('r1', 'r4', Infinity);
   hand.wake('r4');
-  askOnce(hand, 'c3', 'r4', append('x', 'b'));
+  hand.askOnce('c3', 'r4', append('x', 'b'));
 }
 
 function behindCommands(subject: Subject<ReplicatedLog>): void {
   const invariants = [...lawsWith(keepAdvice), noAppendIsLost];
-  const hand = new ByHand(
+  const hand = new MembersByHand(
     subject.cluster({
       nodes: nodesWith({ clients: 5 }),
       invariants,
@@ -225,7 +227,7 @@ function behindCommands(subject: Subject<ReplicatedLog>): void {
     ['c3', 'c', 'r3'],
   ] as const) {
     hand.lose('r1', voter);
-    askOnce(hand, client, 'r1', append('x', value));
+    hand.askOnce(client, 'r1', append('x', value));
     hand.roundTrip('r1', voter);
   }
   hand.wake('r2');
@@ -235,7 +237,7 @@ function behindCommands(subject: Subject<ReplicatedLog>): void {
     ['c4', 'd'],
     ['c5', 'e'],
   ] as const) {
-    askOnce(hand, client, 'r2', append('x', value));
+    hand.askOnce(client, 'r2', append('x', value));
     for (let trips = 0; trips < 5; trips++) hand.roundTrip('r2', 'r3');
   }
 }
@@ -251,7 +253,8 @@ export const foundBehind: LabTest = labTest<ReplicatedLog>({
     behindCommands(subject);
     holeBehindAChange(subject);
     behindAnOverlap(subject);
-    behindAnOutsider(subject);
+    behindAnOutsider(subject, 0);
+    behindAnOutsider(subject, 1);
     changeBehindAHole(subject);
     higherVoteOfANewMember(subject);
     latePromiseOfANewMember(subject);

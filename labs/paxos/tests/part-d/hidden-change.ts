@@ -3,10 +3,9 @@
 import type { Subject } from '@netsplit/harness';
 import type { ReplicatedLog } from '../../contract.ts';
 import { ROUND_TRIP_MS } from '../../given.ts';
-import { ByHand } from '../by-hand.ts';
 import { append, appliersOf } from '../log-cluster.ts';
 import { ALONE_MS, type lawsWith } from '../steering.ts';
-import { askOnce } from './ask-once.ts';
+import { MembersByHand } from './members-by-hand.ts';
 import { nodesWith } from './nodes.ts';
 
 const TO_R4 = { kind: 'members', replicas: ['r4'] } as const;
@@ -23,17 +22,17 @@ export function choiceBehindAnOpenSlot(subject: Subject<ReplicatedLog>, invarian
 /** A later leader may find the early value and propose it to r4, which hides the mistake. So r4 gets no message here. */
 function play(subject: Subject<ReplicatedLog>, invariants: Laws, fromLast: number): void {
   const cluster = subject.cluster({ nodes: nodesWith({ clients: 3 }), invariants, isByHand: true });
-  const hand = new ByHand(cluster);
+  const hand = new MembersByHand(cluster);
   // Only r1 accepts the change.
   hand.wakeUntilSent('r1');
   hand.roundTrip('r1', 'r3');
-  askOnce(hand, 'c1', 'r1', TO_R4);
+  hand.askOnce('c1', 'r1', TO_R4);
   hand.wake('r1', ROUND_TRIP_MS);
   // r2 leads, and gets two commands. Only one of its messages reaches r3.
   hand.wake('r2', ALONE_MS);
   hand.roundTrip('r2', 'r3');
   for (const client of ['c2', 'c3']) {
-    askOnce(hand, client, 'r2', append('x', client));
+    hand.askOnce(client, 'r2', append('x', client));
     hand.wake('r2', ROUND_TRIP_MS);
   }
   const request = cluster

@@ -3,11 +3,11 @@
 import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { Command, Members, ReplicatedLog } from '../../contract.ts';
 import { ROUND_TRIP_MS } from '../../given.ts';
-import { ByHand, expectAnAnswer } from '../by-hand.ts';
+import { expectAnAnswer } from '../by-hand.ts';
 import { append, told } from '../log-cluster.ts';
 import { logLaws } from '../log-laws.ts';
 import { ALONE_MS, lawsWith } from '../steering.ts';
-import { askOnce } from './ask-once.ts';
+import { MembersByHand } from './members-by-hand.ts';
 import { nodesWith, OLD } from './nodes.ts';
 
 const spec = { nodes: nodesWith({ clients: 3 }), network: { delayMs: 5 } };
@@ -16,15 +16,15 @@ function lateVoteFor(subject: Subject<ReplicatedLog>, first: Command | Members):
   const invariants = lawsWith(
     `In this scene the vote of r3 for ${told(first)} reaches r1 when the next slot is open. Only r1 has voted in that slot. Count a vote only for the slot that it names, also if you have one slot open at a time.`,
   );
-  const hand = new ByHand(subject.cluster({ ...spec, invariants, isByHand: true }));
+  const hand = new MembersByHand(subject.cluster({ ...spec, invariants, isByHand: true }));
   hand.wakeUntilSent('r1');
   for (let trip = 0; trip < 2; trip++) hand.roundTrip('r1', 'r2', 'r3');
-  askOnce(hand, 'c1', 'r1', first);
+  hand.askOnce('c1', 'r1', first);
   // A leader may collect commands before it sends them.
   hand.wake('r1', ROUND_TRIP_MS);
   hand.deliverFirst('r1', 'r3', Infinity);
   hand.roundTrip('r1', 'r2');
-  askOnce(hand, 'c2', 'r1', append('x', 'b'));
+  hand.askOnce('c2', 'r1', append('x', 'b'));
   hand.wake('r1', ROUND_TRIP_MS);
   hand.deliverFirst('r3', 'r1', Infinity);
   // r2 and r3 choose another command for that slot.
@@ -32,7 +32,7 @@ function lateVoteFor(subject: Subject<ReplicatedLog>, first: Command | Members):
   for (let trip = 0; trip < 3; trip++) hand.roundTrip('r2', 'r3');
   hand.wake('r2');
   hand.roundTrip('r2', 'r3');
-  askOnce(hand, 'c3', 'r2', append('x', 'c'));
+  hand.askOnce('c3', 'r2', append('x', 'c'));
   hand.wake('r2', ROUND_TRIP_MS);
   for (let trip = 0; trip < 2; trip++) hand.roundTrip('r2', 'r3');
 }

@@ -3,10 +3,10 @@
 import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { ReplicatedLog } from '../../contract.ts';
 import { HEARTBEAT_MS } from '../../given.ts';
-import { ByHand, expectAnAnswer } from '../by-hand.ts';
+import { expectAnAnswer } from '../by-hand.ts';
 import { append } from '../log-cluster.ts';
 import { ALONE_MS, lawsWith } from '../steering.ts';
-import { askOnce } from './ask-once.ts';
+import { MembersByHand } from './members-by-hand.ts';
 import { FIVE, nodesWith } from './nodes.ts';
 
 const NODES = nodesWith({ clients: 4 });
@@ -21,28 +21,28 @@ export const fewerMembers: LabTest = labTest<ReplicatedLog>({
   run: async (subject) => {
     const invariants = lawsWith(guide);
     await expectAnAnswer(subject.cluster({ nodes: NODES, network: { delayMs: 5 } }));
-    const hand = new ByHand(
+    const hand = new MembersByHand(
       subject.cluster({ nodes: NODES, invariants, network: { delayMs: 5 }, isByHand: true }),
     );
     const others = FIVE.slice(1);
     hand.wake('r1');
     hand.roundTrip('r1', ...others);
-    askOnce(hand, 'c1', 'r1', { kind: 'members', replicas: FIVE });
+    hand.askOnce('c1', 'r1', { kind: 'members', replicas: FIVE });
     hand.roundTrip('r1', ...others);
     hand.wake('r1', HEARTBEAT_MS);
     hand.roundTrip('r1', ...others);
     // r4 and r5 vote for their removal. Then r1 and r2 choose b, and only r1 knows that.
-    askOnce(hand, 'c2', 'r1', { kind: 'members', replicas: ['r1', 'r2', 'r3'] });
+    hand.askOnce('c2', 'r1', { kind: 'members', replicas: ['r1', 'r2', 'r3'] });
     hand.roundTrip('r1', 'r4', 'r5');
     hand.wake('r1', HEARTBEAT_MS);
     hand.roundTrip('r1', 'r2');
-    askOnce(hand, 'c3', 'r1', append('x', 'b'));
+    hand.askOnce('c3', 'r1', append('x', 'b'));
     hand.roundTrip('r1', 'r2');
     // r3 leads r4 and r5, has the change chosen again, and meets r2.
     hand.wake('r3', ALONE_MS);
     hand.roundTrip('r3', 'r4', 'r5');
     hand.roundTrip('r3', 'r4', 'r5');
-    askOnce(hand, 'c4', 'r3', append('x', 'c'));
+    hand.askOnce('c4', 'r3', append('x', 'c'));
     hand.roundTrip('r3', 'r2');
   },
 });
@@ -54,19 +54,19 @@ const TWO_PROMISES =
   'In this scene r3 asks for promises after the change, and only r2 answers. Two are a majority of the first members, and none of five. Compare with a majority of the present members, in phase 1 as in phase 2.';
 
 /** All five replicas are members, and three of them have chosen b. r3 leads r2, and has had the change chosen again. */
-function twoOfFive(subject: Subject<ReplicatedLog>, advice: string): ByHand {
+function twoOfFive(subject: Subject<ReplicatedLog>, advice: string): MembersByHand {
   const invariants = lawsWith(advice);
-  const hand = new ByHand(
+  const hand = new MembersByHand(
     subject.cluster({ nodes: NODES, invariants, network: { delayMs: 5 }, isByHand: true }),
   );
   // r1 and r2 choose the change. Then r1, r4 and r5 choose b, and only r1 knows that.
   hand.wake('r1');
   hand.roundTrip('r1', 'r2');
-  askOnce(hand, 'c1', 'r1', { kind: 'members', replicas: FIVE });
+  hand.askOnce('c1', 'r1', { kind: 'members', replicas: FIVE });
   hand.roundTrip('r1', 'r2');
   hand.wake('r1', HEARTBEAT_MS);
   hand.roundTrip('r1', 'r4', 'r5');
-  askOnce(hand, 'c2', 'r1', append('x', 'b'));
+  hand.askOnce('c2', 'r1', append('x', 'b'));
   hand.roundTrip('r1', 'r4', 'r5');
   hand.wake('r3', ALONE_MS);
   hand.roundTrip('r3', 'r2');
@@ -75,9 +75,9 @@ function twoOfFive(subject: Subject<ReplicatedLog>, advice: string): ByHand {
 }
 
 /** r3 is asked for c, and reaches r4 with nothing but its proposal. */
-function meetAVoter(hand: ByHand): void {
+function meetAVoter(hand: MembersByHand): void {
   hand.lose('r3', 'r4');
-  askOnce(hand, 'c3', 'r3', append('x', 'c'));
+  hand.askOnce('c3', 'r3', append('x', 'c'));
   hand.roundTrip('r3', 'r2', 'r4');
 }
 

@@ -1,7 +1,8 @@
 // Part D: one change of the members follows another, and old and new members have replicas in common.
 
-import type { LabTest } from '@netsplit/harness';
+import { labTest, type LabTest } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
+import type { ReplicatedLog } from '../../contract.ts';
 import { HEARTBEAT_MS, type Members, ROUND_TRIP_MS } from '../../given.ts';
 import {
   ANSWER_WITHIN_MS,
@@ -18,8 +19,9 @@ import {
 } from '../log-cluster.ts';
 import { logLaws } from '../log-laws.ts';
 import { type Led, sceneTest, type Tested } from '../scene-test.ts';
-import { ALONE_MS, connectOnly, favour, finish, runAtMost } from '../steering.ts';
+import { ALONE_MS, connectOnly, favour, finish, lawsWith, runAtMost } from '../steering.ts';
 import { FIVE, nodesWith, OLD, SPARE } from './nodes.ts';
+import { queuedCopy } from './queued-copy.ts';
 
 const NODES = nodesWith({ clients: 2 });
 
@@ -161,16 +163,17 @@ const replacedChange = sceneTest(
 
 const LATE_MS = 2000;
 
-const lateChange = sceneTest(
-  {
-    id: 'D20',
-    title: 'a late copy of a change does not bring its members back',
-    guide:
-      'A change takes effect once, like every command. Look at the number of its client first, and set the members only if the command is no copy.',
-  },
-  withOneClient,
-  async (begin) => {
-    const { cluster, leader, second, third } = await begin();
+const TAKES_EFFECT_ONCE =
+  'A change takes effect once, like every command. Look at the number of its client first, and set the members only if the command is no copy.';
+
+const lateChange = labTest<ReplicatedLog>({
+  id: 'D20',
+  title: 'a late copy of a change does not bring its members back',
+  reading: { work: 'lamport-2001', section: '§3' },
+  guide: TAKES_EFFECT_ONCE,
+  run: async (subject) => {
+    const invariants = lawsWith(TAKES_EFFECT_ONCE);
+    const { cluster, leader, second, third } = await withOneClient({ subject, invariants });
     const atMs = cluster.nowMs;
     // The first request is late. The client asks again, and goes on to a second change.
     const late = { from: 'c1', verdict: 'delay', byMs: LATE_MS, forMs: 1 } as const;
@@ -184,8 +187,9 @@ const lateChange = sceneTest(
       withinMs: ANSWER_WITHIN_MS,
       what: `c2 is answered without ${second}: the second change removed it, and a late copy of the first must not bring it back`,
     });
+    queuedCopy(subject);
   },
-);
+});
 
 const leaderAmongTheNew = sceneTest(
   {
