@@ -7,6 +7,7 @@ import { ByHand, expectAnAnswer } from '../by-hand.ts';
 import { append } from '../log-cluster.ts';
 import { ALONE_MS } from '../steering.ts';
 import { COORDINATED, turnCluster } from '../turn-laws.ts';
+import { repeatedNoOp } from './repeated-no-op.ts';
 import { clusterByHand, replicasByHand } from './turns-by-hand.ts';
 import { twoTrips } from './two-trips.ts';
 
@@ -81,13 +82,14 @@ function promiseForAnAppliedSlot(subject: Subject<ReplicatedLog>, fromLast: numb
 
 export const foundVotes: LabTest = labTest<ReplicatedLog>({
   id: 'E53',
-  title: 'a revocation keeps a chosen command in a later ballot, and in a repeated request',
+  title: 'a revocation keeps a chosen value in a later ballot, and in a repeated request',
   reading: COORDINATED,
   guide: 'First make E1 pass.',
   run: async (subject) => {
     await expectAnAnswer(turnCluster(subject));
     promisesOfTwoBallots(subject);
     repeatedRequest(subject);
+    repeatedNoOp(subject);
     for (let fromLast = 1; fromLast <= MOST_MESSAGES; fromLast++)
       promiseForAnAppliedSlot(subject, fromLast);
   },
