@@ -1,6 +1,7 @@
 // Part F: a proposer must not wait for another one that will never tell it the value.
 
-import { type Invariant, labTest, type LabTest } from '@netsplit/harness';
+import { type Invariant, labTest, type LabTest, type Subject } from '@netsplit/harness';
+import type { NodeId } from '@netsplit/simulator';
 import type { DelayedSynod, Propose } from '../../contract.ts';
 import { synodLaws } from '../synod-laws.ts';
 
@@ -22,6 +23,36 @@ const BOTH_ORDERS = [
 const WITHIN_MS = 10_000;
 const EVERY_MS = 40;
 
+/** Shorter than the tick of a proposer that counts all its times with one timer. */
+const QUICKLY_MS = 2;
+
+/** A leader may begin a ballot for each request, and none would end at this pace. So the scene waits only for the first one. */
+async function askQuickly(
+  subject: Subject<DelayedSynod>,
+  gone: NodeId,
+  left: NodeId,
+): Promise<void> {
+  const cluster = subject.cluster(spec);
+  cluster.crash(gone);
+  const asked = cluster.request(left, RED);
+  let seen = 0;
+  const hasBegun = (): boolean => {
+    const fresh = cluster.acts.slice(seen);
+    seen = cluster.acts.length;
+    return fresh.some((act) => act.kind === 'sent' && act.message.kind === 'Prepare');
+  };
+  while (!hasBegun()) {
+    cluster.expect(
+      cluster.nowMs < WITHIN_MS,
+      `${gone} has crashed. ${left} gets a request every ${QUICKLY_MS} ms, and has begun no ballot after ${WITHIN_MS} ms`,
+      asked,
+      'A further request leaves the running timers alone, also a timer whose ticks you count. If each request sets it anew, it never fires.',
+    );
+    await cluster.runFor(QUICKLY_MS);
+    cluster.request(left, RED);
+  }
+}
+
 const askedAgain = labTest<DelayedSynod>({
   id: 'F8',
   title: 'a crashed proposer is suspected while requests keep coming',
@@ -42,6 +73,7 @@ const askedAgain = labTest<DelayedSynod>({
         `${gone} has crashed. ${left} gets a request every ${EVERY_MS} ms, and has not answered the first after ${WITHIN_MS} ms`,
         asked,
       );
+      await askQuickly(subject, gone, left);
     }
   },
 });
