@@ -9,6 +9,7 @@ import {
   sentencesOf,
   testsOf,
 } from './edited-reference.ts';
+import { collectsCommands } from './paxos-edits.ts';
 
 async function resultWith(
   edits: readonly Edit[],
@@ -218,23 +219,6 @@ test('B42 rejects a leader that leaves its own vote for the same command in the 
   expect(failure?.violation.sentence).toMatch(/r1 took .* and needed its own vote of #\d+/);
   expect(failure?.advice).toContain('has to cast it in the new ballot');
 });
-
-/** A leader collects commands for 5 ms. `onTimer` begins with the code that `check` has. */
-const collectsCommands = (check: string): Edit[] => [
-  ['replica.ts', 'next: Slot = 1;', '$& collected = [];'],
-  [
-    'replica.ts',
-    'this.propose(this.next - 1, request);',
-    "this.collected.push([this.ballot, this.next - 1, request]); this.setTimer('send', 5);",
-  ],
-  [
-    'replica.ts',
-    "if (timer === 'leader') this.standForLeader();",
-    `if (timer === 'send') {
-      for (const [ballot, slot, request] of this.collected.splice(0)) { ${check} this.propose(slot, request); }
-    } else $&`,
-  ],
-];
 
 test('B71 rejects a replaced leader that proposes the commands that it has collected', async () => {
   const drops = collectsCommands('if (ballot !== this.ballot) continue;');

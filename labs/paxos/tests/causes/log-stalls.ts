@@ -291,7 +291,7 @@ export function whyNoTurn(cluster: LogCluster, violation: Violation): Cause | un
   const last = applied.at(-1)?.data.slot;
   return {
     sentence: `${asked.node} has applied ${last === undefined ? 'no command' : `no command after slot ${last}`}`,
-    advice: `Look at the next slots of ${asked.node}. If one is open, it needs a revocation (rule 3): run both phases for every open slot, and again after each time-out. If the slot of the command holds a no-op, the command needs the next slot of ${asked.node} (rule 4).`,
+    advice: `Look at the next slots of ${asked.node}. If one is open, it needs a revocation (rule 3): run both phases for every open slot, and again after each time-out. That time-out measures how long the log has stood still, so no message or request may set it anew. If the slot of the command holds a no-op, the command needs the next slot of ${asked.node} (rule 4).`,
   };
 }
 

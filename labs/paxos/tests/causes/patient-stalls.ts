@@ -87,7 +87,7 @@ function noBallot(cluster: Delayed, waiting: readonly NodeId[]): Cause | undefin
   }
   return {
     sentence: `${node} has heard no Alive${alive === undefined ? '' : ` since ${Math.round(alive.atMs)} ms`}, and has begun no ballot`,
-    advice: `${node} has to suspect the silent proposers, and then lead. Begin a time-out for each other proposer at the first request, and anew only at an Alive of that proposer. When it ends, suspect that proposer. If you are then the first that is not suspected, begin a ballot.`,
+    advice: `${node} has to suspect the silent proposers, and then lead. Begin a time-out for each other proposer at the first request, and anew only at an Alive of that proposer. When it ends, suspect that proposer. If you are then the first that is not suspected, begin a ballot. If your code does all that, the time-out is too long or does not run. It grows only at an Alive that ends a suspicion, and a further request sets no timer anew.`,
   };
 }
 

@@ -34,6 +34,30 @@ export interface SlotMessage extends Vote {
   readonly named: Vote | null;
 }
 
+/** Each message of the run with its act. A batch gives the messages inside it. */
+export function* singleMessages(
+  cluster: LogCluster,
+): Generator<readonly [SlotMessage['act'], Part]> {
+  for (const act of cluster.acts) {
+    if (act.kind !== 'sent' && act.kind !== 'delivered') continue;
+    for (const message of unpacked(act.message)) yield [act, message];
+  }
+}
+
+/** The name of a message is its `kind`, or else its first text. A batch is a list, or has no field but its name and one list. */
+function unpacked(value: unknown): readonly Part[] {
+  if (Array.isArray(value)) return value.flatMap(unpacked);
+  if (typeof value !== 'object' || value === null) return [];
+  const part = value as Part;
+  const key =
+    'kind' in part ? 'kind' : Object.keys(part).find((one) => typeof part[one] === 'string');
+  const { [key ?? 'kind']: kind, ...fields } = part;
+  const [list, ...more] = Object.values(fields);
+  const isBatch =
+    Array.isArray(list) && more.length === 0 && !KINDS.has(String(kind).toLowerCase());
+  return isBatch ? unpacked(list) : [{ ...fields, kind }];
+}
+
 /** All messages of the synods in the order of the run. Empty if one of them has an unknown form, or if none is a prepare. */
 export function slotMessages(cluster: LogCluster): readonly SlotMessage[] {
   const commands = new Map(cluster.operations.map(({ request }) => [told(request), request]));
@@ -41,9 +65,7 @@ export function slotMessages(cluster: LogCluster): readonly SlotMessage[] {
     [...commands].find(([, command]) => partsAround(part, { slot: 0, command }).length > 0)?.[0] ??
     NO_OP;
   const found: SlotMessage[] = [];
-  for (const act of cluster.acts) {
-    if (act.kind !== 'sent' && act.kind !== 'delivered') continue;
-    const message = act.message as Part;
+  for (const [act, message] of singleMessages(cluster)) {
     const kind = KINDS.get(String(message.kind).toLowerCase());
     if (kind === undefined) continue;
     // The request of an owner may leave out ballot 0.

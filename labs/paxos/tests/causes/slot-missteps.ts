@@ -5,9 +5,14 @@ import type { NodeId } from '@netsplit/simulator';
 import type { ReplicatedLog } from '../../contract.ts';
 import { majority, ownerOf, replicasOf } from '../../given.ts';
 import { type LogCluster, told } from '../log-cluster.ts';
-import type { Part } from './contents.ts';
 import { crashBetween, mayLackEffects } from './restarts.ts';
-import { NO_OP, type SlotMessage, slotMessages, type Vote } from './slot-messages.ts';
+import {
+  NO_OP,
+  singleMessages,
+  type SlotMessage,
+  slotMessages,
+  type Vote,
+} from './slot-messages.ts';
 
 type Cause = Finding<ReplicatedLog>;
 
@@ -100,8 +105,9 @@ const sharedBallot: Check = ({ kind, ballot, sender, slot, act }, earlier) => {
 
 const lowerVote: Check = (vote, earlier, cluster) => {
   const { kind, ballot, sender, slot, act } = vote;
+  // The batches of one event leave in the order of their receivers, which says nothing about the order of their contents.
   const higher = sentBy(earlier, sender, 'promise', 'accepted').filter(
-    (one) => one.ballot > ballot,
+    (one) => one.ballot > ballot && one.act.event < act.event,
   );
   const first = higher.find((one) => one.kind === 'promise') ?? higher[0];
   if (kind !== 'accepted' || first === undefined) return undefined;
@@ -182,12 +188,12 @@ const noFirstPhase: Check = ({ kind, ballot, sender, slot, value, act }, earlier
   // A replica that passes on the request of another one needs no promises.
   const isKnown = earlier.some((one) => one.ballot === ballot);
   // A message of another name may ask for the promises of many slots.
-  const asksOtherwise = cluster.sent(({ node, event, message }) => {
-    const part = message as Part;
+  const asksOtherwise = singleMessages(cluster).some(([one, part]) => {
     const isOther = !/^(prepare|promised?|accept(ed)?|refus\w+)$/i.test(String(part.kind));
-    return node === sender && event <= act.event && isOther && part.ballot === ballot;
+    const isOwn = one.kind === 'sent' && one.node === sender;
+    return isOwn && one.event <= act.event && isOther && part.ballot === ballot;
   });
-  if (isKnown || asksOtherwise.length > 0) return undefined;
+  if (isKnown || asksOtherwise) return undefined;
   return {
     sentence: `At #${act.event}, ${sender} asked to accept ${value} for slot ${slot} in ballot ${ballot}. It had sent no prepare for that slot and ballot`,
     advice:

@@ -141,10 +141,14 @@ function tooFewAsked(
   const asked = cluster.sent((one) => isAbout(one, 'Accept', message.ballot)).map(({ to }) => to);
   const quorum = quorumOf(cluster, 'Accepted');
   if (quorum.isAmong(asked)) return undefined;
+  const isPromiseLeftOut = arrivals(cluster, node, event).some(
+    (one) => isAbout(one, 'Promised', message.ballot) && !asked.includes(one.from),
+  );
   return {
     sentence: `${node} sent Accept for ballot ${message.ballot} at #${event}, only to ${[...new Set(asked)].join(', ')}. It needs ${quorum.needs}`,
-    advice:
-      'The acceptors that have promised may contain no quorum of phase 2. Send Accept to all acceptors.',
+    advice: isPromiseLeftOut
+      ? 'A promise is no acceptance. If one set of names serves both phases, empty it when phase 2 begins. Send Accept to all acceptors, also to those that have promised.'
+      : 'The acceptors that have promised may contain no quorum of phase 2. Send Accept to all acceptors.',
   };
 }
 
