@@ -44,8 +44,10 @@ export function withTimes(
       if (Math.abs(Date.parse(own ?? '') - Date.parse(handedInAt)) >= MINUTE_MS)
         unused.push({ ...about, why: `the hand-in has the time ${own} already` });
     };
-    if (used.has(keyOf(name))) {
-      const named = byName.get(keyOf(name)) ?? [];
+    const named = byName.get(keyOf(name)) ?? [];
+    // The student's further hand-ins may have another name.
+    const isBeyondName = named.length > 0 && (attempt ?? 0) > (named.at(-1)?.attempt ?? 0);
+    if (used.has(keyOf(name)) && !isBeyondName) {
       noteOtherTime(
         attempt === undefined ? named.at(-1) : named.find((one) => one.attempt === attempt),
       );
