@@ -28,7 +28,7 @@ function takenBack({ attempt, attempts }: StudentGrade, { counts }: Rubric): str
     active === undefined
       ? ''
       : `. Hand-in ${attempts.indexOf(active) + 1} would earn ${pointsText(active.points)}`;
-  return `hand-in ${attempts.indexOf(attempt) + 1} counts, but the export of Gradescope that was graded last ${change}${other}. To follow that export, override the score`;
+  return `hand-in ${attempts.indexOf(attempt) + 1} counts, but an export of Gradescope that was graded later ${change}${other}. To follow that export, override the score`;
 }
 
 /** A line of whose.csv also takes later files of its name, and many students call theirs `raft.zip`. A platform's files name their student. */

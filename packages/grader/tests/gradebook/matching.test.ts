@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import type { PlatformStudent } from '../../src/class/records.ts';
 import { attribute } from '../../src/gradebook/attribution.ts';
-import { canvasGroupWarnings } from '../../src/gradebook/canvas-groups.ts';
+import { groupFileWarnings } from '../../src/gradebook/group-files.ts';
 import { earlierNameWarnings } from '../../src/gradebook/earlier-names.ts';
 import type { Student } from '../../src/gradebook/roster.ts';
 import { readWhose, writeWhose } from '../../src/gradebook/whose.ts';
@@ -438,7 +438,7 @@ it('a report warns of Canvas files that may be those of groups', () => {
     { id: 'jim', name: 'Gray, Jim', canvasId: '102' },
   ];
   const warningsFor = (name: string, students: readonly Student[]) =>
-    canvasGroupWarnings(
+    groupFileWarnings(
       book({ roster: students, handIns: [handIn(name, { who: { name, canvasId: '101' } })] }),
     );
   expect(warningsFor('team1', roster)).toEqual([expect.stringContaining('team1 for ada')]);
@@ -446,4 +446,32 @@ it('a report warns of Canvas files that may be those of groups', () => {
   const grouped = roster.map((student) => ({ ...student, group: student.id }));
   expect(warningsFor('team1', grouped)).toEqual([]);
   expect(warningsFor('team1', roster.slice(0, 1))).toEqual([]);
+});
+
+it('a report warns of Brightspace folders that name a group', () => {
+  const roster = [
+    { id: 'ada', name: 'Ada Lovelace' },
+    { id: 'jim', name: 'Jim Gray' },
+  ];
+  const warningsFor = (name: string) =>
+    groupFileWarnings(
+      book({ roster, handIns: [handIn(name, { who: { name, brightspaceId: '7' } })] }),
+    );
+  expect(warningsFor('Team 1 - Ada Lovelace')).toEqual([expect.stringContaining('for ada')]);
+  expect(warningsFor('Ada Lovelace')).toEqual([]);
+});
+
+it("a line of times.csv reaches a student's second hand-in that has another name", () => {
+  const handedInAt = '2026-10-30T20:00:00.000Z';
+  const timed = (attempt: number) =>
+    book({
+      roster: [{ id: 'grace', name: 'Grace Hopper' }],
+      handIns: [handIn('grace'), handIn('Grace Hopper')],
+      facts: [{ name: 'grace', attempt, handedInAt }],
+    });
+  expect(timed(2).students[0]?.attempts.map((one) => one.handIn.handedInAt)).toEqual([
+    undefined,
+    handedInAt,
+  ]);
+  expect(timed(3).unusedTimes).toEqual([{ name: 'grace', why: 'there is no hand-in 3' }]);
 });

@@ -152,7 +152,7 @@ export async function writeRoundReports(
   const lab = labOfRound(round, options, desk);
   const {
     anonymised,
-    canvasGroupWarnings,
+    groupFileWarnings,
     capWarnings,
     changesSinceReports,
     earlierNameWarnings,
@@ -185,7 +185,7 @@ export async function writeRoundReports(
     ? []
     : [
         ...earlierNameWarnings(named),
-        ...canvasGroupWarnings(named),
+        ...groupFileWarnings(named),
         ...reusedIdWarnings(named, seen, await store.decisions(round)),
       ];
   for (const warning of [...capWarnings(named), ...ofNames])
