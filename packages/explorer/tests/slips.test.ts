@@ -190,38 +190,31 @@ test('the draw 1 gives the largest integer of a range', () => {
   expect(search({ draws: [1], properties }, Drawer).properties[0]?.verdict).toBe('holds');
 });
 
-/** A primary that acknowledges a write before its backup has it. Both lists begin equal. */
-const cloning = (empty: () => unknown, add: (list: never) => void, size: (list: never) => number) =>
-  explore({
-    name: 'primary and backup',
-    initialStates: () => [{ primary: empty(), backup: empty(), spare: empty() }],
-    actions: (state) => (size(state.primary as never) === 0 ? ['write'] : []),
+test('equal fields stay apart in a model that changes a structuredClone of its state', () => {
+  const empty = () => ({ log: [] as number[] });
+  const { properties } = explore({
+    name: 'a primary that does not tell its backup',
+    initialStates: () => [{ backup: empty(), primary: empty(), spare: empty() }],
+    actions: ({ primary }) => (primary.log.length === 0 ? ['write'] : []),
     next(state) {
       const copy = structuredClone(state);
-      add(copy.primary as never);
+      copy.primary.log.push(1);
       return copy;
     },
     properties: [
       {
         kind: 'always',
         name: 'the backup has each write',
-        holds: ({ primary, backup }) => size(primary as never) === size(backup as never),
+        holds: ({ primary, backup }) => primary.log.length === backup.log.length,
       },
     ],
   });
-
-test.each<[string, () => unknown, (list: any) => void, (list: any) => number]>([
-  ['lists', () => [], (list) => list.push(1), (list) => list.length],
-  [
-    'objects with a Set',
-    () => ({ set: new Set() }),
-    ({ set }) => set.add(1),
-    ({ set }) => set.size,
-  ],
-])('equal %s stay apart in a model that uses structuredClone', (_, empty, add, size) => {
-  const [property] = cloning(empty, add, size).properties;
-  expect(property?.verdict).toBe('violated');
-  expect(property?.run?.steps.at(-1)?.state).toMatchObject({ backup: empty(), spare: empty() });
+  expect(properties[0]?.verdict).toBe('violated');
+  expect(properties[0]?.run?.steps.at(-1)?.state).toEqual({
+    backup: empty(),
+    primary: { log: [1] },
+    spare: empty(),
+  });
 });
 
 test('a model that changes the second of two equal fields is refused', () => {
