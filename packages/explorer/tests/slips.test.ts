@@ -223,7 +223,10 @@ test('a model that changes the second of two equal fields is refused', () => {
       name: 'changes its state',
       initialStates: () => [{ first: [] as number[], second: [] as number[], steps: 0 }],
       actions: ({ steps }) => (steps === 0 ? ['step'] : []),
-      next: (state) => ({ ...state, steps: state.second.push(1) }),
+      next(state) {
+        state.second[0] = 1;
+        return { ...state, steps: 1 };
+      },
       properties: [],
     });
   expect(changing).toThrow('change');

@@ -113,6 +113,21 @@ test('a property gets a warning if each run ends before a message arrives', asyn
   expect(await outcomeOf(property('long', 500))).toEqual({ warnings: '' });
 });
 
+test('a property gets no warning for a crash that some case never reaches', async () => {
+  const armed = clusterProperty({
+    title: 'armed',
+    violates: 'all is well',
+    scene: scene({
+      nodes: { client: 1, server: 1 },
+      workload: requests({ to: 'client', request: fc.constant('go') }),
+      faults: [],
+    }),
+    prepare: async (cluster) => cluster.crash('s1', { afterWrite: 'seldom' }),
+    check: () => {},
+  });
+  expect(await outcomeOf(armed)).toEqual({ warnings: '' });
+});
+
 test('a property gets a warning if it has nothing to check', async () => {
   const empty = clusterProperty({
     title: 'empty',

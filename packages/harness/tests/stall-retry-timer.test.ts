@@ -47,6 +47,7 @@ async function reportOf(
   client: typeof Once,
   requests: number,
   withinMs = 2000,
+  server: typeof Echo = Echo,
 ): Promise<FailureReport | undefined> {
   const waits = labTest({
     id: 'A1',
@@ -64,7 +65,7 @@ async function reportOf(
       await cluster.runUntil(() => first.answered, { withinMs, what: 's1 gets its echo through' });
     },
   });
-  const subject = subjectOf({ client, server: Echo });
+  const subject = subjectOf({ client, server });
   const [result] = await runTests({ tests: [waits], subject });
   return result?.failure;
 }
@@ -79,6 +80,23 @@ test('a timer that further requests postpone may not be the retry timer', async 
   const report = await reportOf(Idle, 20, 4000);
   expect(report?.conclusion).toMatch(/^c1 set its timer 'idle' at #\d+ for 500 ms, and it has not/);
   expect(report?.advice).toMatch(/If r1 does not need 'idle', the mistake is elsewhere/);
+});
+
+test("a timer that requests postpone at the server does not hide the client's mistake", async () => {
+  class Watchful extends Echo {
+    override onMessage(from: NodeId, message: Message): void {
+      super.onMessage(from, message);
+      this.setTimer('quiet', 500);
+    }
+  }
+  class Bored extends Once {
+    override setTimers(number: number): void {
+      if (number === 2) this.setTimer('report', 10_000);
+    }
+  }
+  expect((await reportOf(Bored, 20, 4000, Watchful))?.advice).not.toContain(
+    "does not need 'quiet'",
+  );
 });
 
 test('a timer that fired in vain may not be the retry timer', async () => {
