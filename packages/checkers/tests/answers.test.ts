@@ -541,6 +541,8 @@ test.each([
   ['exception', '', 'SocketTimeoutException'],
   ['error_message', '', 'connection reset'],
   ['http_status', '200', '503'],
+  ['http_status', '200 OK', '503 Service Unavailable'],
+  ['http_code', '200', '0'],
   ['statusCode', '204', '409'],
 ])('a write whose %s is not %j but %j may have had no effect', (column, good, bad) => {
   const log = (end: string): string =>
@@ -565,4 +567,20 @@ test('a limit in a field timeout, and a read with the status 404, are no failure
   expect(lost({ timeout: 500 })).toBe(false);
   const rows = ['a,put,x,1,200', 'b,get,x,,404'];
   expect(holds(table('client,op,key,value,http_status', ...rows), 'kv')).toBe(false);
+});
+
+test.each([
+  ['http_status,failed', '200,false', '404,true'],
+  ['http_status,exception', '200,', '404 Not Found,HTTPError'],
+  ['error_message', 'N/A', 'N/A'],
+  ['error_message', 'Success', 'no error'],
+  ['status_code', '0', '0'],
+])('a lost write is found although its %s says %j, and that of the read %j', (head, put, get) => {
+  const log = table(`client,op,key,value,${head}`, `a,put,x,1,${put}`, `b,get,x,,${get}`);
+  expect(holds(log, 'kv')).toBe(false);
+});
+
+test('a note quotes a KeyError, which may mean a missing key', () => {
+  const log = table('client,op,key,value,exception', 'a,put,x,1,', 'b,get,x,,KeyError');
+  expect(readHistoryFile(log, 'kv').notes.join()).toContain('"KeyError" is not checked');
 });

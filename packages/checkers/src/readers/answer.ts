@@ -35,14 +35,15 @@ export function answersTruth(kind: string, model: Vocabulary): boolean {
 /** Whether a field such as `ok` or `error` says that an operation went wrong. */
 export function hasTrouble(kind: string, fields: Fields): boolean {
   if (isMissingKey(kind, fields)) return false;
-  const status = String(fieldLike(fields, HTTP_STATUS));
   return (
     hasError(kind, fields) ||
     says(fields, SUCCESS, /^(0|f|false|n|no)$/i) ||
     says(fields, FAILURE, /^(1|t|true|y|yes)$/i) ||
     // A number may be the limit of the wait.
     says(fields, TIMEOUT, /^(t|true|y|yes)$/i) ||
-    (/^[45]\d\d$/.test(status) && !(status === '404' && returnsValue(kind)))
+    says(fields, HTTP_STATUS, /^[45]\d\d\b/) ||
+    // No response came. In a status code of gRPC, 0 means success.
+    says(fields, /^http.?(status|code)$/i, /^0+$/)
   );
 }
 
@@ -66,7 +67,8 @@ export function hasError(kind: string, fields: Fields): boolean {
 }
 
 function isMissingKey(kind: string, fields: Fields): boolean {
-  return returnsValue(kind) && saysKeyIsMissing(errorIn(fields), fields['key']);
+  if (!returnsValue(kind)) return false;
+  return saysKeyIsMissing(errorIn(fields), fields['key']) || says(fields, HTTP_STATUS, /^404\b/);
 }
 
 export function errorIn(fields: Fields): string {
@@ -76,7 +78,7 @@ export function errorIn(fields: Fields): string {
   return errors.find((error) => !NO_ERROR.test(error)) ?? errors[0] ?? '';
 }
 
-const NO_ERROR = /^(|-|0|ok|no|false|none|null|nil|<nil>)$/i;
+const NO_ERROR = /^(|-|0|ok|no|false|none|null|nil|<nil>|n\/?a|nan|\\N|success|no.?error)$/i;
 
 /**
  * Reads records whose field `found` has one of two meanings: whether a read found its key, or the value that it found.

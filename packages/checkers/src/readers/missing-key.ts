@@ -16,7 +16,7 @@ export function saysKeyIsMissing(error: string, key: unknown): boolean {
 
 /** Whether an error may be about a missing key, or about something else that is missing. */
 export function mayMeanMissingKey(error: string): boolean {
-  return /not.?found|not.?exist|no.?such|missing|\b404\b/i.test(error);
+  return /not.?found|not.?exist|no.?such|missing|key.?error|\b404\b/i.test(error);
 }
 
 /** Databases and languages write no value in these ways. */
