@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
+import { gradescopeFolder } from '../class/later-export.ts';
 import type { Decision, HandIn } from '../class/records.ts';
 import { attribute, studentsNamed } from './attribution.ts';
 import { linesOf, ownerOf } from './former-students.ts';
@@ -63,9 +64,12 @@ export function forgetPlan(
   const party = parties.find(({ members }) => members.some(isNamed));
   const known = party?.members.find(isNamed);
   const isShared = (party?.members.length ?? 0) > 1;
-  const theirs = party?.handIns ?? [];
-  const handIns = isShared ? [] : theirs;
+  const handIns =
+    isShared && known !== undefined
+      ? ownEntries(known, party?.members ?? [], kept.handIns)
+      : (party?.handIns ?? []);
   const gone = new Set(handIns);
+  const theirs = (party?.handIns ?? []).filter((handIn) => !isShared || !gone.has(handIn));
   const others = new Set(
     kept.handIns.filter((handIn) => !gone.has(handIn)).map((handIn) => handIn.submission),
   );
@@ -143,6 +147,29 @@ export function forgetPlan(
         })),
     ],
   };
+}
+
+/** The entries of a member for submissions that a partner has an entry for, too, as in an export of Gradescope. */
+function ownEntries(
+  self: Student,
+  members: readonly Student[],
+  handIns: readonly HandIn[],
+): readonly HandIn[] {
+  const listed = handIns.filter(
+    (handIn) => handIn.belongsTo === undefined && gradescopeFolder(handIn) !== undefined,
+  );
+  const hasEmailOf = ({ who }: HandIn, { email }: Student): boolean =>
+    email !== undefined && keyOf(who?.email ?? '') === keyOf(email);
+  const ofPartners = listed.filter((handIn) =>
+    members.some((member) => member !== self && hasEmailOf(handIn, member)),
+  );
+  return listed.filter(
+    (own) =>
+      hasEmailOf(own, self) &&
+      ofPartners.some(
+        (other) => other !== own && other.path === own.path && other.submission === own.submission,
+      ),
+  );
 }
 
 function heirOf(

@@ -111,7 +111,8 @@ function disputeOver(
     );
     return { name: byId.student, ids: [...ids], kind: 'holders' };
   }
-  const deleted = plan.handIns.find(isOpen);
+  // In a present group, only those entries go that a partner has, too.
+  const deleted = plan.heir === undefined ? plan.handIns.find(isOpen) : undefined;
   if (deleted === undefined || partners.length === 0) return undefined;
   return { name: deleted.student, ids: idsOf(partners), kind: 'partners' };
 }
