@@ -164,7 +164,7 @@ test('a report names the deadline that requests postpone, though the retries go 
     ],
   ];
   const [failure] = await failuresWith('transactions', edits, 'A15');
-  expect(failure?.conclusion).toContain("set its timer 'deadline' anew");
+  expect(failure?.conclusion).toMatch(/set its timer 'deadline' at .* set it anew/);
 });
 
 test('a report does not blame the timer of a request that has its answer', async () => {
@@ -175,5 +175,5 @@ test('a report does not blame the timer of a request that has its answer', async
     [['spanner.ts', start, postpone + start]],
     'F16',
   );
-  expect(failure?.conclusion).toContain("set its timer 'r2' anew");
+  expect(failure?.conclusion).toMatch(/set its timer 'r2' at .* set it anew/);
 });
