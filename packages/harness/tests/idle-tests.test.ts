@@ -61,6 +61,13 @@ test.each<[string, (cluster: Cluster) => unknown]>([
     (cluster) => expect(() => cluster.expect(false, 'it is bad')).toThrow('it is bad'),
   ],
   ['the crash of s1 never happened', (cluster) => cluster.crash('s1', { afterWrite: 'lats' })],
+  [
+    'a write of a key that begins with "late"',
+    (cluster) => {
+      cluster.inject({ kind: 'crash', node: 's1', atMs: 2, forMs: 1 });
+      cluster.inject({ kind: 'crash', node: 's1', atMs: 5, afterWrite: 'late' });
+    },
+  ],
   ['a partition cut no link', (cluster) => cluster.partition(['s1'], [])],
 ])('an example gets the warning "%s"', async (words, play) => {
   const { warnings, failure } = await outcomeOf(example(words.slice(-9), play));

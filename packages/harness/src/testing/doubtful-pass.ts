@@ -35,7 +35,9 @@ export function warnOfIdleFaults(title: string, clusters: readonly Cluster[]): v
   for (const fault of faults) {
     if (fault.kind !== 'crash' || (fault.afterWrite ?? fault.afterEffects) === undefined) continue;
     const hasCrashed = ({ acts }: Cluster): boolean =>
-      acts.some(({ kind, node }) => kind === 'crashed' && node === fault.node);
+      acts.some(
+        ({ kind, node, atMs }) => kind === 'crashed' && node === fault.node && atMs >= fault.atMs,
+      );
     if (clusters.some(hasCrashed)) continue;
     const trigger =
       fault.afterWrite === undefined
