@@ -543,6 +543,10 @@ test.each([
   ['http_status', '200', '503'],
   ['http_status', '200 OK', '503 Service Unavailable'],
   ['http_code', '200', '0'],
+  ['status_code', 'ok', 'timeout'],
+  ['succeeded', 'ok', 'fail'],
+  ['success', 'ok', 'error'],
+  ['failed', '', 'timed out'],
   ['statusCode', '204', '409'],
 ])('a write whose %s is not %j but %j may have had no effect', (column, good, bad) => {
   const log = (end: string): string =>

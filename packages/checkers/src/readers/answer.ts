@@ -41,6 +41,7 @@ export function hasTrouble(kind: string, fields: Fields): boolean {
     says(fields, FAILURE, /^(1|t|true|y|yes)$/i) ||
     // A number may be the limit of the wait.
     says(fields, TIMEOUT, /^(t|true|y|yes)$/i) ||
+    [SUCCESS, FAILURE, TIMEOUT, HTTP_STATUS].some((name) => says(fields, name, TROUBLE)) ||
     says(fields, HTTP_STATUS, /^[45]\d\d\b/) ||
     // No response came. In a status code of gRPC, 0 means success.
     says(fields, /^http.?(status|code)$/i, /^0+$/)
@@ -52,6 +53,8 @@ const FAILURE = /^(failed|timed.?out)$/i;
 const TIMEOUT = /^timeout$/i;
 const HTTP_STATUS = /^(http.?(status|code)|status.?code)$/i;
 const ERROR = /^(err(or)?(.?(message|msg))?|exception)$/i;
+/** Logs put such a word in the place of a flag or a number. */
+const TROUBLE = /^(fail(ed)?|err(or)?|rejected|refused|timeout|timed.?out|info|unknown|open)$/i;
 
 /** Whether {@link hasTrouble} reads a field of this name. */
 export function tellsOfTrouble(name: string): boolean {
