@@ -1,7 +1,10 @@
 // A student leaves the class. Anonymous reports must hide that student, and `forget` must leave no name.
 
+import { join } from 'node:path';
+import { openClass, takeIn } from '@netsplit/grader';
 import { expect, test } from 'vitest';
-import { ALICE, BOB, CEM, classOf, useGradedClass } from './changing-roster.ts';
+import { ALICE, BOB, CEM, classOf, classWith, useGradedClass } from './changing-roster.ts';
+import { FIRST } from './graded-class.ts';
 
 useGradedClass();
 
@@ -139,6 +142,23 @@ test('with a due date, a report reminds of the extension of a partner who has le
   // An anonymous gradebook cannot tell hand-ins without a time from those of Canvas.
   expect(said).toContain('their time is unknown');
   expect(await grade('report', '--anonymous')).not.toContain('their time is unknown');
+});
+
+test("forget deletes a partner's entry of Gradescope, and gives no advice about the group", async () => {
+  const { folder, roster, grade } = await classWith('entries', 'student,name,email,group');
+  const store = await openClass({ out: folder });
+  const round = (await store.rounds()).find((one) => one.round.name === 'autumn');
+  if (round === undefined) throw new Error('the class has no round');
+  const submission = await takeIn(join(FIRST, 'solution'), 'first-contact');
+  for (const email of ['ada@u.example', 'jim@u.example']) {
+    const entry = { student: email, who: { email }, path: 'export/submission_1' };
+    await store.addHandIn(round, { ...entry, submission, digest: submission.hash });
+  }
+  await store.close();
+  roster('ada,Ada Lovelace,ada@u.example,g', 'jim,Jim Gray,jim@u.example,g');
+  const said = await grade('forget', 'ada', '--yes');
+  expect(said).toContain('Deleted of ada: 1 hand-in');
+  expect(said).not.toContain('put that group back');
 });
 
 test('a report says whose waiting file is of a student who has left', async () => {
