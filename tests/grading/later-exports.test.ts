@@ -51,6 +51,14 @@ test('follow-up.csv names a student whose hand-in the last export has taken back
   expect(await grade('third', ...first)).toEqual([]);
 });
 
+test('follow-up.csv still says that a student was taken off a submission after its owner has replaced it', async () => {
+  const older: Submission = [18, 'starter', 'jim', 'alan'];
+  const moved = expect.stringMatching(/^alan,.* lists it without them/);
+  expect(await grade('moved', [20, 'solution', 'ada'], older)).toContainEqual(moved);
+  expect(await grade('replaced', [21, 'solution', 'ada'], older)).toContainEqual(moved);
+  await grade('back', [20, 'solution', 'ada', 'alan'], [23, 'starter', 'jim']);
+});
+
 test('a number that is corrected on Gradescope counts from the next export on', async () => {
   expect(await grade('typo', [25, 'starter', 'jim as ada'])).not.toEqual([]);
   expect(await grade('corrected', [25, 'starter', 'jim as jim'])).toEqual([]);

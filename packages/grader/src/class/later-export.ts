@@ -25,7 +25,8 @@ export function changedByExport<Kept extends HandIn>(
   const markOf = (handIn: HandIn, own: Handed | undefined): HandIn['takenBack'] => {
     const folder = gradescopeFolder(handIn);
     if (own !== undefined && gradescopeFolder(own) === folder) return undefined;
-    if (folders.has(folder)) return 'not-theirs';
+    // The mark stays when the submission's owners replace it: only an export that lists the student on it takes the mark off.
+    if (folders.has(folder) || handIn.takenBack === 'not-theirs') return 'not-theirs';
     const isOlder = Date.parse(own?.handedInAt ?? '') < Date.parse(handIn.handedInAt ?? '');
     return isOlder ? 'for-older' : handIn.takenBack;
   };
