@@ -543,6 +543,8 @@ test.each([
   ['http_status', '200', '503'],
   ['http_status', '200 OK', '503 Service Unavailable'],
   ['http_code', '200', '0'],
+  ['http_status', '200', ''],
+  ['timeout', '0', '1'],
   ['status_code', 'ok', 'timeout'],
   ['succeeded', 'ok', 'fail'],
   ['success', 'ok', 'error'],
@@ -559,6 +561,16 @@ test.each([
   expect(holds(log(bad), 'kv')).toBe(true);
   expect(readHistoryFile(log(bad), 'kv').notes.join()).toContain('counts as unknown');
   expect(holds(log(good), 'kv')).toBe(false);
+});
+
+test('an empty status is no failure if only failures, or only reads, have a status', () => {
+  const lost = (...rows: string[]): boolean =>
+    holds(table('client,op,key,value,http_status', ...rows), 'kv');
+  expect(lost('a,put,x,1,', 'a,put,y,2,503', 'b,get,x,,')).toBe(false);
+  expect(lost('a,put,x,1,', 'b,get,x,,200')).toBe(false);
+  expect(lost('a,put,x,1,200', 'a,put,x,2,200', 'b,get,x,2,200', 'b,get,x,1,')).toBe(false);
+  const missing = ['a,put,x,1,200,', 'b,get,x,1,200,', 'b,get,x,,,not found'];
+  expect(holds(table('client,op,key,value,http_status,error', ...missing), 'kv')).toBe(false);
 });
 
 test('a limit in a field timeout, and a read with the status 404, are no failures', () => {

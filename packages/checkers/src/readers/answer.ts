@@ -50,8 +50,8 @@ export function hasTrouble(kind: string, fields: Fields): boolean {
 
 const SUCCESS = /^(ok|success|succeeded)$/i;
 const FAILURE = /^(failed|timed.?out)$/i;
-const TIMEOUT = /^timeout$/i;
-const HTTP_STATUS = /^(http.?(status|code)|status.?code)$/i;
+export const TIMEOUT = /^timeout$/i;
+export const HTTP_STATUS = /^(http.?(status|code)|status.?code)$/i;
 const ERROR = /^(err(or)?(.?(message|msg))?|exception)$/i;
 /** Logs put such a word in the place of a flag or a number. */
 const TROUBLE = /^(fail(ed)?|err(or)?|rejected|refused|timeout|timed.?out|info|unknown|open)$/i;

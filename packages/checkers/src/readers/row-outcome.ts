@@ -2,6 +2,7 @@
 
 import type { Operation } from '../history.ts';
 import { hasTrouble, isOk, truthIn } from './answer.ts';
+import { unansweredAmong } from './unanswered.ts';
 import { type Fields, kindIn, returnsValue, type Vocabulary } from './vocabulary.ts';
 
 type Outcome = Operation['outcome'];
@@ -14,9 +15,11 @@ export class RowOutcomes {
   readonly #model: Vocabulary;
   readonly #written: ReadonlySet<unknown>;
   readonly #isMixed: boolean;
+  readonly #isUnanswered: (fields: Fields) => boolean;
 
   constructor(rows: readonly Fields[], model: Vocabulary) {
     this.#model = model;
+    this.#isUnanswered = unansweredAmong(rows);
     const writes = rows.filter((fields) => !returnsValue(kindIn(fields)));
     this.#written = new Set(writes.flatMap(({ value, to }) => [value, to]));
     this.#isMixed = rows.some(
@@ -39,6 +42,7 @@ export class RowOutcomes {
     if (this.#model === 'own' || (fields['outcome'] ?? '') !== '') return false;
     if (this.inOutput(fields) !== undefined) return false;
     const kind = kindIn(fields);
+    if (this.#isUnanswered(fields)) return true;
     return hasTrouble(kind, fields) || (SILENT.has(kind) && truthIn(fields['output']) === false);
   }
 

@@ -1,0 +1,27 @@
+// Finds rows whose failure shows only beside the other rows of their file.
+
+import { errorIn, fieldLike, HTTP_STATUS, TIMEOUT } from './answer.ts';
+import { saysKeyIsMissing } from './missing-key.ts';
+import { type Fields, kindIn, returnsValue } from './vocabulary.ts';
+
+/** Returns a function that says whether a row's request got no response. */
+export function unansweredAmong(rows: readonly Fields[]): (fields: Fields) => boolean {
+  const textIn = (fields: Fields, name: RegExp): string => String(fieldLike(fields, name) ?? '');
+  // Some logs have a status only for failures, or only for reads.
+  const kindsWithStatus = new Set(
+    rows.filter((fields) => /^2\d\d\b/.test(textIn(fields, HTTP_STATUS))).map(kindIn),
+  );
+  // Any other number is the limit of the wait.
+  const timeouts = new Set(rows.map((fields) => textIn(fields, TIMEOUT)));
+  const isFlag = timeouts.has('0') && timeouts.isSubsetOf(new Set(['', '0', '1']));
+  return (fields) => {
+    const kind = kindIn(fields);
+    const answer = fields['output'] ?? (returnsValue(kind) ? fields['value'] : undefined);
+    // "not found" is an answer, too.
+    if ((answer ?? '') !== '' || saysKeyIsMissing(errorIn(fields), fields['key'])) return false;
+    return (
+      (isFlag && textIn(fields, TIMEOUT) === '1') ||
+      (kindsWithStatus.has(kind) && textIn(fields, HTTP_STATUS) === '')
+    );
+  };
+}
