@@ -110,7 +110,7 @@ describe('netsplit test', () => {
     lab.write('tests/index.ts', swapped);
     const { stdout } = await typed(lab, 'test', '.', '--runs', '5');
     const [early = '', reason = ''] = stdout.slice(stdout.indexOf('B1 has')).split('\n');
-    expect(early).toMatch(/B1 has failed while earlier tests still run: a word comes back/);
+    expect(early).toMatch(/B1 has failed before earlier tests have ended: a word comes back/);
     expect(reason).toContain('this did not happen within 500 ms: the word comes back');
     expect(stdout).toMatch(/✗ A1 .*\n\nB .*\n {2}✗ B1 /);
     expect(stdout.match(/✗ B1 /g)).toHaveLength(1);

@@ -23,7 +23,7 @@ export class ResultLines {
     if (this.#hasFailure) return;
     const { red, dim } = this.#terminal.colours;
     this.#terminal.say(
-      `    ${red(`${result.id} has failed`)} ${dim('while earlier tests still run:')} ${result.title}`,
+      `    ${red(`${result.id} has failed`)} ${dim('before earlier tests have ended:')} ${result.title}`,
     );
     this.#sayReason(result);
   }

@@ -48,7 +48,7 @@ export interface TestSession {
   readonly states?: number;
   /** Keep traces of failures, and verdicts in the student's progress. */
   readonly keep: boolean;
-  /** Called with a failure that is known while earlier tests still run. */
+  /** Called with a failure that is known before earlier tests have ended. */
   readonly onEarlyFailure?: (result: TestResult) => void;
   /** How many tests may run at once; default: one after another. */
   readonly jobs?: number;
