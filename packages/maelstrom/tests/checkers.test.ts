@@ -99,7 +99,7 @@ describe.each([
     ['a lost element', /^invalid .*lacks 1 of 2 .*\[2\]/, add(1), add(2), final(read([1]))],
     ['read, then lost', /^invalid .*lacks/, add(1), timeout(add(2)), read([2]), final(read([1]))],
     ['a guessed element', /^invalid .*no client had sent/, read([1]), add(1), final(read([1]))],
-    ['a number as text', /^invalid .*as numbers/, add(1), final(read(['1']))],
+    ['a number as text', /^invalid .*as integers/, add(1), final(read(['1']))],
     ['a refused element', /^invalid .*definite/, add(1), error(11, add(2)), final(read([1, 2]))],
     ['no final read', /^unknown The final read of n0/, add(1), read([1]), final(timeout(read([])))],
     ['only reads succeed', /^unknown No \w+ request/, error(11, add(1)), final(read([]))],
@@ -117,7 +117,20 @@ describe('counters', () => {
   cases('g-counter', [
     ['a stale read', VALID, add(2), add(3), read(0), final(read(5))],
     ['a lost addition', /^invalid .*is 3, .*sum to 5/, add(2), add(3), final(read(3))],
-    ['a refused addition counts', /^invalid/, add(2), error(14, add(3)), final(read(5))],
+    [
+      'a refused addition counts',
+      /^invalid .*although they got a definite error/,
+      add(2),
+      error(14, add(3)),
+      final(read(5)),
+    ],
+    [
+      'a refused addition that does not explain the sum',
+      /^invalid .*No node has the right sum/,
+      add(2),
+      error(14, add(3)),
+      final(read(4)),
+    ],
     [
       'indefinite errors count',
       VALID,
@@ -160,6 +173,19 @@ describe('lin-kv', () => {
     ['a swap from another value', WRONG, ...start, cas(1, 3)],
     ['a false "precondition failed"', WRONG, ...start, error(22, cas(2, 3))],
     [
+      'a swap of a missing key fails its precondition',
+      VALID,
+      error(22, cas(0, 1)),
+      ...start,
+      read(2),
+    ],
+    [
+      'a swap that calls a key with another value missing',
+      /^invalid .*not linearizable.*Error 20 says that the key does not exist/,
+      ...start,
+      error(20, cas(1, 3)),
+    ],
+    [
       'a refused write that lands',
       /^invalid .*although they got a definite error/,
       ...start,
@@ -167,6 +193,16 @@ describe('lin-kv', () => {
       read(3),
     ],
   ]);
+  test('the evidence has the write of the value that the key holds', () => {
+    const workload = linKv(SETTINGS);
+    const misses = Array.from({ length: 5 }, () => error(22, cas(4, 3)));
+    const [finding] = judge(
+      workload,
+      historyOf(workload, [...start, ...misses, read(1)]),
+      SETTINGS,
+    );
+    expect(finding?.evidence?.join('\n')).toMatch(/"from":1,"to":2.*\n.*1 more.*\n.*#6 /);
+  });
   test('a search that reaches its limit is unknown', () => {
     const workload = linKv(SETTINGS, { maxSteps: 1 });
     expect(verdictOf(judge(workload, historyOf(workload, start), SETTINGS))).toBe('unknown');
@@ -218,6 +254,13 @@ describe('kafka', () => {
       [{ type: 'commit_offsets', offsets: { k: 20 } }, {}],
       end,
       final(list(10)),
+    ],
+    [
+      'empty polls, after which clients commit nothing',
+      /^unknown (?!.*Raise --rate).*no final poll/,
+      send(1, 10),
+      list(0),
+      final(poll(0)),
     ],
     ['a commit that nobody made', /^invalid .*listed 21/, ...start, list(21)],
     ['a message that never appears', /^unknown .*offset 20/, ...start, final(poll(0, [10, 1]))],

@@ -91,6 +91,32 @@ test('the report shows a reply that lacks in_reply_to', async () => {
   expect((await run('echo', launch)).report).toMatch(/its in_reply_to .*"echo_ok"/);
 });
 
+test.each([
+  ['answers no request', 0, undefined, /^n2 answered none of its \d+ requests, .*--availability/],
+  ['hangs', 3, undefined, /^n2 answered none of its last \d+ requests/],
+  [
+    'only refuses',
+    0,
+    { type: 'error', code: 11 },
+    /^n2 answered all of its \d+ requests with an error/,
+  ],
+])('a run without faults warns of a node that %s', async (_, servedCount, reply, warning) => {
+  const launch = program(() => {
+    let count = 0;
+    return ({ dest }) =>
+      ++count > servedCount && dest === 'n2'
+        ? reply
+        : { type: 'generate_ok', id: `${dest} ${count}` };
+  });
+  const settings = { timeLimitMs: 20_000 };
+  expect(await run('unique-ids', launch, settings)).toMatchObject({
+    verdict: 'valid',
+    warnings: [expect.stringMatching(warning)],
+  });
+  const killed = await run('unique-ids', launch, { ...settings, nemeses: ['pause'] });
+  expect(killed.warnings).toEqual([]);
+});
+
 test('a message to an unknown node fails the test', async () => {
   expect((await run('echo', forwardingTo('n9'))).report).toMatch(/dest is no node.*"n9"/);
 });

@@ -1,12 +1,15 @@
 import { type Percentiles, percentilesOf } from '@netsplit/simulator';
 import { verdictOf } from '../workloads/judge.ts';
 import type { Call, Finding, Workload } from '../workloads/workload.ts';
+import { idleNodeWarnings } from './idle-nodes.ts';
 
 /** The outcome of one test. */
 export interface Result {
   readonly verdict: ReturnType<typeof verdictOf>;
   /** The reasons for any verdict but `valid`. */
   readonly findings: readonly Finding[];
+  /** Doubts about a `valid` run, which change no verdict. */
+  readonly warnings: readonly string[];
   readonly history: readonly Call[];
   readonly requests: readonly {
     readonly type: string;
@@ -45,5 +48,7 @@ export function resultOf(
     };
   });
   const stableLatencyMs = spread(workload.stableLatenciesMs?.(history) ?? []);
-  return { verdict: verdictOf(findings), findings, history, requests, ...counts, stableLatencyMs };
+  const verdict = verdictOf(findings);
+  const warnings = verdict === 'valid' && counts.faultCount === 0 ? idleNodeWarnings(history) : [];
+  return { verdict, findings, warnings, history, requests, ...counts, stableLatencyMs };
 }

@@ -3,10 +3,12 @@ import { shown } from '../protocol/message.ts';
 import {
   type Call,
   type Finding,
+  INDEFINITE_ERRORS,
   integer,
   invalid,
   ofType,
   succeeded,
+  withRefusalsOpen,
   type Workload,
 } from './workload.ts';
 
@@ -22,8 +24,19 @@ export function counter(leastDelta: number): Workload {
       ),
     lastWrite: { type: 'add', delta: 1 },
     finish: (ask) => ask({ type: 'read' }),
-    check: (history) => checkFinalReads(history) ?? checkBounds(history),
+    check(history) {
+      const finding = checkSums(history);
+      if (finding === undefined || checkSums(withRefusalsOpen(history)) !== undefined)
+        return finding;
+      const { lack: _, ...own } = finding;
+      const advice = `All reads are right if some additions took effect although they got a definite error. ${INDEFINITE_ERRORS}`;
+      return { ...own, advice };
+    },
   };
+}
+
+function checkSums(history: readonly Call[]): Finding | undefined {
+  return checkFinalReads(history) ?? checkBounds(history);
 }
 
 const deltaOf = ({ request }: Call): number => Number(request['delta']);

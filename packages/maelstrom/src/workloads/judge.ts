@@ -58,10 +58,13 @@ export function judge(
     const hints = first.reply === undefined ? silenceHints : [];
     return [invalid(`No request succeeded, of ${history.length}.`, [first], hints)];
   }
+  const found = workload.check(history);
   return [
     unavailability(history, settings),
-    workload.check(history),
-    gapIn(history, workload, settings),
+    found,
+    // A wrong reply may be the reason why clients sent no request of some type.
+    gapIn(history, workload, settings) ??
+      (found === undefined ? unsent(history, workload) : undefined),
   ].filter((finding) => finding !== undefined);
 }
 
@@ -84,6 +87,13 @@ function unavailability(history: readonly Call[], { availability }: Settings): F
   );
 }
 
+function unsent(history: readonly Call[], { replies }: Workload): Finding | undefined {
+  const type = Object.keys(replies).find((one) => ofType(history, one).length === 0);
+  if (type === undefined) return undefined;
+  const why = `The test sent no ${type} request. Raise --rate or --time-limit.`;
+  return { verdict: 'unknown', why };
+}
+
 /** A history proves nothing about a type of request that never succeeded, or about a node without a final read. */
 function gapIn(
   history: readonly Call[],
@@ -97,9 +107,7 @@ function gapIn(
   });
   for (const type of Object.keys(workload.replies)) {
     const calls = ofType(history, type);
-    if (calls.length === 0)
-      return unknown(`The test sent no ${type} request. Raise --rate or --time-limit.`, []);
-    if (!calls.some(isOk))
+    if (calls.length > 0 && !calls.some(isOk))
       return unknown(`No ${type} request succeeded, of ${calls.length}.`, calls);
   }
   for (const node of workload.finish === undefined ? [] : nodes) {

@@ -11,7 +11,15 @@ import { ERROR_CODES } from '../protocol/error-codes.ts';
 import type { Settings } from '../settings.ts';
 import { KeyPool } from './key-pool.ts';
 import { checkKeys } from './linearizable.ts';
-import { anyValue, type Call, type Finding, operationOf, type Workload } from './workload.ts';
+import {
+  anyValue,
+  type Call,
+  type Finding,
+  INDEFINITE_ERRORS,
+  operationOf,
+  withRefusalsOpen,
+  type Workload,
+} from './workload.ts';
 
 /** Few values, so that a compare-and-set often succeeds. */
 const VALUES = 5;
@@ -40,20 +48,38 @@ export function linKv(
     },
     check(history) {
       const finding = checkCalls(history, budget);
-      if (finding?.verdict !== 'invalid' || !history.some(isRefusal)) return finding;
-      const open = history.map((call): Call =>
-        isRefusal(call) ? { ...call, outcome: 'info' } : call,
-      );
-      if (checkCalls(open, { ...budget, maxMs: 5000 }) !== undefined) return finding;
-      const advice =
-        'The history is linearizable if some writes took effect although they got a definite error. If a write may still happen, for example after a timeout, answer error 0 or 13, or nothing.';
-      return { ...finding, advice };
+      if (finding?.verdict !== 'invalid') return finding;
+      const cause = WRONG_ERRORS.find(({ mend }) => {
+        const mended = mend(history);
+        const isChanged = mended.some((call, at) => call !== history[at]);
+        return isChanged && checkCalls(mended, { ...budget, maxMs: 5000 }) === undefined;
+      });
+      return cause === undefined ? finding : { ...finding, advice: cause.advice };
     },
   };
 }
 
-function isRefusal({ outcome, request, reply }: Call): boolean {
-  return outcome === 'fail' && reply !== undefined && request.type !== 'read';
+/** A program may keep its keys rightly, and choose the wrong error. `mend` puts the right one into a history. */
+const WRONG_ERRORS = [
+  {
+    mend: withRefusalsOpen,
+    advice: `The history is linearizable if some writes took effect although they got a definite error. ${INDEFINITE_ERRORS}`,
+  },
+  {
+    mend: (history: readonly Call[]): Call[] =>
+      history.map((call) =>
+        isSwapOfMissingKey(call)
+          ? { ...call, reply: { type: 'error', code: ERROR_CODES.preconditionFailed } }
+          : call,
+      ),
+    advice:
+      'Error 20 says that the key does not exist. The history is linearizable if a cas got that error for a key with another value. Answer error 22 there.',
+  },
+] as const;
+
+function isSwapOfMissingKey({ request, reply }: Call): boolean {
+  const isMissing = reply?.['type'] === 'error' && reply['code'] === ERROR_CODES.keyDoesNotExist;
+  return request.type === 'cas' && isMissing;
 }
 
 function checkCalls(history: readonly Call[], budget: Budget | undefined): Finding | undefined {
@@ -64,7 +90,9 @@ function checkCalls(history: readonly Call[], budget: Budget | undefined): Findi
   return checkKeys(operations, keyed(casRegister()), (id) => history[id], budget);
 }
 
-function meaningOf({ request, reply = {} }: Call): [RegisterInput, Value] {
+function meaningOf(call: Call): [RegisterInput, Value] {
+  if (isSwapOfMissingKey(call)) return [{ kind: 'read' }, null];
+  const { request, reply = {} } = call;
   const { type, value = null, from = null, to = null } = request;
   if (type === 'write') return [{ kind: 'write', value }, null];
   if (type === 'cas') return [{ kind: 'cas', from, to }, reply['type'] === 'cas_ok'];

@@ -25,13 +25,21 @@ export function checkKeys<State, Input, Output>(
   const { partition, prefix, state, culprit } = result;
   const lines = (some: History) =>
     some.flatMap(({ id }) => callOf(Number(id)) ?? []).map((call) => `  ${told(call)}`);
+  const ending = prefix.slice(-4);
+  // The reader needs the operation that wrote the value.
+  const changeAt = prefix.findLastIndex(
+    ({ input, output }) => model.isReadOnly?.(input as Input, output as Output) !== true,
+  );
+  const skipped = prefix.length - ending.length - changeAt - 1;
+  const change = skipped < 0 || changeAt < 0 ? [] : lines(prefix.slice(changeAt, changeAt + 1));
+  const gap = change.length > 0 && skipped > 0 ? [`  … and ${skipped} more without a change`] : [];
   return {
     verdict: 'invalid',
     why: `The requests on key ${partition} are not linearizable.`,
     evidence: [
       ...(prefix.length === 0
         ? []
-        : ['The longest order found ends with:', ...lines(prefix.slice(-4))]),
+        : ['The longest order found ends with:', ...change, ...gap, ...lines(ending)]),
       `The key holds ${state} at that point, and no order explains this reply:`,
       ...lines([culprit]),
     ],

@@ -64,7 +64,7 @@ function check(history: readonly Call[], words: SetWords): Finding | undefined {
         const type =
           typeof element === 'number'
             ? ''
-            : ' Clients send numbers, and a read returns them as numbers.';
+            : ' Clients send integers, and a read returns them as integers.';
         return invalid(
           `${read.node} returned the ${words.element} ${shown(element)}, but ${why}.${type}`,
           [add, read],

@@ -100,6 +100,19 @@ export function whyUnreadable(write: Call | undefined, read: Call): string | und
   return write.outcome === 'fail' ? 'its request failed with a definite error' : undefined;
 }
 
+/** The cure for a write that took effect after a definite error. */
+export const INDEFINITE_ERRORS =
+  'If a write may still happen, for example after a timeout, answer error 0 or 13, or nothing.';
+
+/** The history as if each write that got a definite error had timed out. */
+export function withRefusalsOpen(history: readonly Call[]): Call[] {
+  return history.map((call) =>
+    call.outcome === 'fail' && call.reply !== undefined && call.request.type !== 'read'
+      ? { ...call, outcome: 'info' }
+      : call,
+  );
+}
+
 /** A call as the checkers take it. */
 export function operationOf<Input, Output>(
   call: Call,

@@ -17,6 +17,7 @@ export function sayResult(result: Result, traceFile: string, terminal: Terminal)
     ...(result.verdict === 'valid'
       ? [`${label('valid')}  The checks found no violation in this run.`]
       : []),
+    ...result.warnings.map((warning) => `${yellow('warning')}  ${warning}`),
     ...result.findings.flatMap(({ verdict, why, evidence = [], advice }) => [
       `${label(verdict)}  ${why}`,
       ...evidence.map((line) => `  ${line}`),
