@@ -83,6 +83,8 @@ test.each([
     `let ended = false; { await using all = (async function* () { try { yield 1; } finally { ended = true; } })(); await all.next(); } return ended;`,
     true,
   ],
+  [`return new Date(0).constructor === Date && Object.keys(new Date()).length;`, 0],
+  [`class Day extends Date {} return new Day().constructor === Day;`, true],
   [`return navigator.hardwareConcurrency;`, 1],
   [`navigator.locks;`, 'NotSimulated'],
 ])('%s', async (body, result) => {

@@ -216,6 +216,7 @@ export function netOf(connections: Connections, timers: Timers): object {
 
   class Server extends EventEmitter {
     listening = false;
+    maxConnections: number | undefined;
     #port = 0;
     #sockets = 0;
     readonly #allowHalfOpen: boolean | undefined;
@@ -233,6 +234,7 @@ export function netOf(connections: Connections, timers: Timers): object {
       if (listener !== undefined) this.once('listening', listener);
       this.#port = port;
       const isFree = connections.listen(port, (connection) => {
+        if (dropsConnection(this, this.#sockets, connection)) return;
         const socket = new Socket({ allowHalfOpen: this.#allowHalfOpen });
         socket.adopt(connection, connection.peer, connections.portFor(0));
         this.#sockets += 1;
@@ -306,4 +308,16 @@ export function targetOf(args: readonly unknown[]) {
   const port = Number(isRecord ? options.port : first);
   const host = isRecord ? options.host : second;
   return { port, host: typeof host === 'string' ? host : 'localhost', listener };
+}
+
+/** Closes a new connection if the server has `maxConnections` already. Returns whether it did. */
+export function dropsConnection(
+  server: EventEmitter & { readonly maxConnections: number | undefined },
+  openCount: number,
+  connection: Connection,
+): boolean {
+  if (openCount < (server.maxConnections ?? Infinity)) return false;
+  connection.destroy();
+  server.emit('drop', { remoteAddress: connection.peer });
+  return true;
 }

@@ -1,6 +1,5 @@
 import { END, isEnd, type Packet } from './connection.ts';
 import type { Body, HttpRequest, HttpResponse } from './http/http-data.ts';
-import { methodOf } from './http/http-message.ts';
 
 /** The content of a part. JSON is parsed, so that a trace is readable. */
 interface Content {
@@ -53,9 +52,15 @@ function kindOf({ reset, run, got = 0 }: Packet): string {
 
 function frameOf(part: unknown): Frame {
   if (isEnd(part)) return { kind: 'end' };
-  const { path, status, headers, body } = Object(part) as Partial<HttpRequest & HttpResponse>;
+  const {
+    method = 'GET',
+    path,
+    status,
+    headers,
+    body,
+  } = Object(part) as Partial<HttpRequest & HttpResponse>;
   if (path === undefined && status === undefined) return { kind: 'data', body: part as Body };
-  const kind = path === undefined ? String(status) : `${methodOf(part as HttpRequest)} ${path}`;
+  const kind = path === undefined ? String(status) : `${method} ${path}`;
   return { kind, ...contentOf(body), ...(headers && { $aside: { headers } }) };
 }
 

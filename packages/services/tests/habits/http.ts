@@ -297,6 +297,41 @@ export const HTTP: readonly Habit[] = [
     'UND_ERR_SOCKET',
   ],
   [
+    'a timeout takes the unread body away, under its own name',
+    `const r = await fetch(await serve((q, r) => r.end('1')), { signal: AbortSignal.timeout(200) });
+     await sleep(300);
+     return r.text().catch((e) => e.name);`,
+    'TimeoutError',
+  ],
+  [
+    'fetch leaves patch in lower case, and the server refuses it',
+    `const u = await serve((q, r) => r.end());
+     for (const method of ['patch', 'PATCH', 'put']) seen.push((await fetch(u, { method })).status);`,
+    [400, 200, 200],
+  ],
+  [
+    'fetch refuses a transfer-encoding',
+    `return fetch(await serve((q, r) => r.end()), { method: 'POST', body: 'a', headers: { 'transfer-encoding': 'chunked' } }).catch((e) => e.cause.code);`,
+    'UND_ERR_INVALID_ARG',
+  ],
+  [
+    'the body of a DELETE arrives only with a length',
+    `const u = await serve(async (q, r) => { seen.push(await read(q).catch(() => '')); r.end(); });
+     for (const headers of [{ 'content-length': 2 }, { 'transfer-encoding': 'chunked' }, {}])
+       await read(await answer(http.request(u, { method: 'DELETE', headers }).end('{}')));
+     await sleep(20);`,
+    ['{}', '{}', ''],
+  ],
+  [
+    'servers drop connections beyond maxConnections',
+    `for (const s of [net.createServer(), http.createServer()]) {
+       s.maxConnections = 1;
+       const port = await listen(s.on('connection', see('in')).on('drop', see('drop')));
+       for (const _ of [1, 2]) { net.connect(port, host).on('error', () => {}); await sleep(30); }
+     }`,
+    ['in', 'drop', 'in', 'drop'],
+  ],
+  [
     'an abort takes the unread body away',
     `const c = new AbortController();
      const r = await fetch(await serve((q, r2) => r2.end('a')), { signal: c.signal });

@@ -85,8 +85,7 @@ export function fetched(
   const length = bytes.length > 0 && { 'content-length': String(bytes.length) };
   let headers: Headers | undefined;
   const source = (): Buffer => {
-    if (signal?.aborted === true)
-      throw new DOMException('The operation was aborted.', 'AbortError');
+    if (signal?.aborted === true) throw signal.reason;
     try {
       return unpacked(bytes, message.headers?.['content-encoding']?.toLowerCase());
     } catch (cause) {

@@ -81,10 +81,15 @@ export function fetchOver(client: HttpClient, timers: Timers): Fetch {
 type Content = Omit<HttpRequest, 'path'>;
 
 function requestOf({ method: given = 'GET', headers, body }: FetchOptions): Content {
-  const method = given.toUpperCase();
+  // The standard of `fetch` corrects the letter case of these methods only, and not that of `patch`.
+  const method = /^(delete|get|head|options|post|put)$/i.test(given) ? given.toUpperCase() : given;
   const { host: _, ...own } = joinedHeaders(headers);
   // Only for its errors: Node.js refuses some characters.
   if (headers !== undefined) void new Headers(own);
+  if ('transfer-encoding' in own) {
+    const cause = codedError('UND_ERR_INVALID_ARG', 'invalid transfer-encoding header');
+    throw new TypeError('fetch failed', { cause });
+  }
   const { source, type } = contentOf(body);
   if (source === undefined) return { method, headers: own };
   expectMethodWithBody(method);

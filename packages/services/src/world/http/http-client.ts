@@ -1,6 +1,7 @@
 import type { RequestOptions } from 'node:http';
 import { isIPv6 } from 'node:net';
 import { urlToHttpOptions } from 'node:url';
+import { warnOnce } from '@netsplit/simulator/parts';
 import { onAbort } from '../abortable.ts';
 import { carried } from '../async-context.ts';
 import { callbackIn } from '../chunk.ts';
@@ -184,12 +185,22 @@ export function requestsOver(client: HttpClient, timers: Timers): object {
       jobs.addTick(() => this.destroyed || this.emit('socket', this.socket));
     }
 
+    /** For these methods Node.js adds no length, so the server cannot know that a body follows. */
+    #arrives({ body }: Pick<HttpRequest, 'body'>): boolean {
+      const isFramed = this.hasHeader('content-length') || this.hasHeader('transfer-encoding');
+      if (!body || isFramed || !/^(GET|HEAD|DELETE|OPTIONS|TRACE)$/.test(this.method)) return true;
+      warnOnce(
+        `as in Node.js, the body of a ${this.method} request of node:http does not arrive: give it a content-length`,
+      );
+      return false;
+    }
+
     #send(content: Pick<HttpRequest, 'body'>): void {
       const request = {
         method: this.method,
         path: this.path,
         headers: this.getHeaders(),
-        ...content,
+        ...(this.#arrives(content) && content),
       };
       this.reusedSocket = client.hasIdle(this.#url);
       this.socket.connecting = !this.reusedSocket;

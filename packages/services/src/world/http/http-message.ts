@@ -78,7 +78,7 @@ export class IncomingMessage extends Readable {
   }
 }
 
-export function methodOf({ method, body }: HttpRequest): string {
+function methodOf({ method, body }: HttpRequest): string {
   return (method ?? (body === undefined ? 'GET' : 'POST')).toUpperCase();
 }
 

@@ -1,4 +1,5 @@
 import { EventEmitter } from 'node:events';
+import { METHODS } from 'node:http';
 import { asyncContext, within } from '../async-context.ts';
 import { type Connection, connectionError } from '../connection.ts';
 import type { Connections } from '../connections.ts';
@@ -7,7 +8,7 @@ import type { HttpRequest, HttpResponse } from './http-data.ts';
 import { IncomingMessage } from './http-message.ts';
 import { HttpSocket } from './http-socket.ts';
 import { jobs } from '../jobs.ts';
-import { closeOnAbort, targetOf } from '../net.ts';
+import { closeOnAbort, dropsConnection, targetOf } from '../net.ts';
 import { NotSimulated, SimulatedPromise } from '../promise.ts';
 import { ServerResponse } from './server-response.ts';
 import type { Timers } from '../timers.ts';
@@ -48,6 +49,7 @@ class HttpServer extends EventEmitter {
   listening = false;
   timeout = 0;
   keepAliveTimeout = 5000;
+  maxConnections: number | undefined;
   readonly #connections: Connections;
   readonly #servers: Map<number, HttpServer>;
   /** Open connection → whether a request on it waits for its response. */
@@ -97,6 +99,7 @@ class HttpServer extends EventEmitter {
   }
 
   #accept(connection: Connection): void {
+    if (dropsConnection(this, this.#isBusy.size, connection)) return;
     const socket = this.#open(connection.peer, () => connection.end());
     connection.listen({
       part: (part) => {
@@ -105,7 +108,10 @@ class HttpServer extends EventEmitter {
             'writing to an HTTP server with node:net',
             'use fetch or node:http',
           );
-        this.#serve(socket, part as HttpRequest, (response) => connection.send(response));
+        const request = part as HttpRequest;
+        if (METHODS.includes(request.method ?? 'GET'))
+          this.#serve(socket, request, (response) => connection.send(response));
+        else connection.send({ status: 400 });
       },
       ended: () => socket.destroy(),
       broken: () => socket.destroy(),
