@@ -74,6 +74,10 @@ describe.runIf(hasPython)('after a test of a folder in Python', () => {
     expect((await typed(lab, 'submit', '.', '--bin', 'mine')).stdout).toContain(
       'node.py:1 opens a file',
     );
+    lab.write('mine/node.py', `import sys; sys.path.append("../common")\n${SOLUTION}`);
+    expect((await typed(lab, 'submit', '.', '--bin', 'mine')).stdout).toContain(
+      'node.py:1 may load code from another folder',
+    );
     lab.solve();
     const { exitCode, stdout } = await typed(lab, 'submit', '.');
     expect(exitCode).toBe(0);

@@ -7,7 +7,8 @@ export { checkConformance } from './conform.ts';
 export { PYTHON_LIBRARY } from './libraries.ts';
 export { writeStarter } from './starter/starter.ts';
 export { hashOfProgram, programIn } from './build.ts';
-export { placeOfFileUse } from './flaws/file-use.ts';
+export { completed } from './starter/completed.ts';
+export { placeOfFileUse, placeOfOutsideImport } from './flaws/file-use.ts';
 export { adviceIn } from './advice.ts';
 // For a host that starts the processes itself: the grader's jail.
 export { Program, type ProgramProcess } from './program.ts';

@@ -1,5 +1,6 @@
 import { loadSubject, type Subject } from '@netsplit/harness';
 import { type BundledSubject, bundleCode, contractOf } from '@netsplit/harness/host';
+import { completed } from '@netsplit/languages';
 import type { Language } from '@netsplit/languages/language';
 import type { Submission } from '../intake/intake.ts';
 import type { JailEnded, JailUnavailable } from '../jail/jail-ended.ts';
@@ -79,7 +80,7 @@ export async function programHosts(
 ): Promise<OpenHost> {
   const [contract, { warden }] = await Promise.all([contractOf(labDir), jailScripts()]);
   const program = {
-    built: buildInJail(language, files),
+    built: buildInJail(language, await completed(language, labDir, files)),
     codeHash: hash,
     contract,
     limits,

@@ -13,6 +13,7 @@ import { expectParsable } from './parse-check.ts';
 import { type SeedRun, TestRunner } from './test-runner.ts';
 import { stage } from './stage.ts';
 import { type StoryOptions, tellStories } from './story.ts';
+import { findUnrepeated, UNREPEATED } from './unrepeated.ts';
 import { PASSED, type Verdict } from './verdict.ts';
 import { type Explanation, explainLoadFailure } from './explanation.ts';
 
@@ -146,13 +147,8 @@ async function gradeWith(
 ): Promise<Graded> {
   const { tests, seeds, runs = USUAL_RUNS, atOnce = AT_ONCE, signal } = options;
   const { budgetMs = submissionBudgetMs(seeds.length, runs) } = options;
-  const runner = new TestRunner(open, {
-    runs,
-    atOnce,
-    budgetMs,
-    yieldsAfterMs: options.yieldsAfterMs,
-    isCancelled: () => signal?.aborted === true,
-  });
+  const settings = { runs, atOnce, budgetMs, isCancelled: () => signal?.aborted === true };
+  const runner = new TestRunner(open, { ...settings, yieldsAfterMs: options.yieldsAfterMs });
   let bySeed: readonly ReadonlyMap<string, SeedRun>[];
   try {
     bySeed = await runner.runAll(tests, seeds);
@@ -160,12 +156,18 @@ async function gradeWith(
     runner.close();
   }
   const memorySharing = await findMemorySharing(options, submission, open, bySeed);
+  // TypeScript with state outside its nodes is refused when it loads.
+  const isProgram = languageOfSubmission(submission) !== undefined;
+  const unrepeated = isProgram ? await findUnrepeated(open, tests, bySeed, settings) : undefined;
   if (options.stories !== undefined && signal?.aborted !== true) {
     await tellStories(open, options.stories, { tests, runs, bySeed, signal });
   }
   const verdicts = tests.map((test) => {
     const seedRuns = bySeed.flatMap((results) => results.get(test.id) ?? []);
-    return verdictOf(options, submission, test, seedRuns, memorySharing.has(test.id));
+    const verdict = verdictOf(options, submission, test, seedRuns, memorySharing.has(test.id));
+    return unrepeated?.has(test.id) === true
+      ? { ...verdict, message: `${verdict.message} ${UNREPEATED}` }
+      : verdict;
   });
   return { submission, problem: undefined, verdicts };
 }

@@ -15,7 +15,7 @@ import { lackingFeedback } from './moodle-feedback.ts';
 import { moodleRows } from './moodle.ts';
 import { reassignedFiles } from './reassigned-files.ts';
 import { timeDoubts } from './time-doubts.ts';
-import { whyUnrun } from './unrun.ts';
+import { whyUnrunInOneLine } from './unrun.ts';
 import { waitingFiles } from './waiting-files.ts';
 
 type Book = Pick<Gradebook, 'students' | 'rubric'> &
@@ -66,7 +66,7 @@ const ERRORS: readonly string[] = ['threw', 'protocol', 'exit', 'memory', 'flood
 
 function reasonOf(grade: StudentGrade, { rubric }: Pick<Gradebook, 'rubric'>): string | undefined {
   const noScore = whyNoScore(grade, rubric);
-  const problem = shortened(whyUnrun(grade));
+  const problem = whyUnrunInOneLine(grade);
   if (noScore !== undefined)
     return noScore === problem ? `${problem} (no score)` : `${noScore}: no score`;
   const score = `${pointsText(grade.points)} points`;
@@ -88,14 +88,6 @@ function reasonOf(grade: StudentGrade, { rubric }: Pick<Gradebook, 'rubric'>): s
     ? `all say "${first?.message}"`
     : 'this may be the starter, or the wrong folder';
   return `no test passes: ${cause} (${score}${better})`;
-}
-
-/** The first line of a problem. If that ends in a colon, the compiler's first error follows. */
-function shortened(problem: string | undefined): string | undefined {
-  if (problem === undefined) return undefined;
-  const [first = '', ...rest] = problem.split('\n').map((line) => line.trim());
-  const cause = rest.find((line) => /^\S*error\b|^\S+:\d+:\d+: /i.test(line));
-  return first.endsWith(':') && cause !== undefined ? `${first} ${cause}` : first;
 }
 
 /** The student may believe that their latest code counts. */

@@ -6,7 +6,7 @@ import { commentsText } from './comments.ts';
 import { csvLine, isFormula } from './csv.ts';
 import { scoreSteps } from './score-steps.ts';
 import { whyNoScore } from './imported-score.ts';
-import { whyUnrun } from './unrun.ts';
+import { whyUnrunInOneLine } from './unrun.ts';
 
 /** A column that Moodle can find a student by. */
 interface Key {
@@ -106,7 +106,7 @@ function feedbackOf(grade: StudentGrade): string {
     .map((line) => line.trim());
   // The steps already say why a hand-in could not be read. An excerpt of code would lose its alignment in HTML.
   const unloaded =
-    grade.attempt?.handIn.problem === undefined ? (whyUnrun(grade)?.split('\n', 1) ?? []) : [];
+    grade.attempt?.handIn.problem === undefined ? [whyUnrunInOneLine(grade) ?? []].flat() : [];
   return [
     `${pointsText(grade.points)} of ${pointsText(grade.worth)} points`,
     ...grade.comments.map((comment) => commentsText({ ...grade, comments: [comment] })),

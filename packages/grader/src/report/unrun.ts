@@ -17,6 +17,17 @@ export function whyUnrun({ attempt, tests }: StudentGrade): string | undefined {
   return isUnloaded ? message : undefined;
 }
 
+/** The first line of {@link whyUnrun}, and the error of the compiler or interpreter if that stands below. */
+export function whyUnrunInOneLine(grade: StudentGrade): string | undefined {
+  const problem = whyUnrun(grade);
+  if (problem === undefined) return undefined;
+  const [first = '', ...rest] = problem.split('\n').map((line) => line.trim());
+  const cause = first.endsWith(':')
+    ? (rest.find((line) => /^\S*error\b|^\S+:\d+:\d+: /i.test(line)) ?? rest[0])
+    : rest.findLast((line) => /^(\w+Error|panic): /.test(line));
+  return cause === undefined ? first : `${first} ${cause}`;
+}
+
 /** The next step for a hand-in of another variant, whose code may be right. Undefined for any other hand-in. */
 export function stepForOtherVariant(grade: StudentGrade): string | undefined {
   if (!isVariantProblem(grade.attempt?.handIn.problem)) return undefined;

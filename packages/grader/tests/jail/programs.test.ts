@@ -9,7 +9,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { create } from 'tar';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { clusterExploration, labTest } from '@netsplit/harness';
@@ -195,6 +195,38 @@ describe.skipIf(!canGrade('python'))('a program in the jail', () => {
     });
   });
 
+  test('that was handed in without the starter’s other files gets them', async () => {
+    const main = readFileSync(join(await responding('contract.__name__'), 'node.py'), 'utf8');
+    const { responses } = await grade(folderWith({ 'node.py': `import contract\n${main}` }));
+    expect(responses[0]).toBe('contract');
+  });
+
+  test('is told of a global variable if a failed test runs differently in a new process', async () => {
+    const answersOne = (id: string) =>
+      labTest({
+        id,
+        title: 'the first answer is 1',
+        reading: { work: '', section: '' },
+        run: async (subject) => {
+          const cluster = subject.cluster({ nodes: { c1: 'client' } });
+          const asked = cluster.request('c1', 0);
+          await cluster.runFor(10);
+          cluster.expect(asked.response === 1, 'it is not');
+        },
+      });
+    const messagesOf = async (expression: string) => {
+      const submission = await responding(expression);
+      const tests = ['A1', 'A2'].map(answersOne);
+      const options = { submission, lab, labDir, tests, seeds: [1], languages: LANGUAGE_NAMES };
+      const { verdicts } = await gradeSubmission(options);
+      return verdicts.flatMap(({ status, message }) => (status === 'failed' ? message : []));
+    };
+    expect(await messagesOf('shared.append(1) or len(shared)')).toEqual([
+      expect.stringContaining('such as a global variable'),
+    ]);
+    expect(await messagesOf('2')).toEqual(Array(2).fill('One of the checks of this test failed.'));
+  });
+
   test('cannot read the grader’s files, write a file, or fork', async () => {
     const folder = folderWith({ answer: '42' });
     chmodSync(folder, 0o755);
@@ -223,6 +255,19 @@ test.skipIf(!canGrade('go'))('a program in Go is built and run in the jail', asy
   await writeStarter('go', labDir, folder);
   expect(await grade(folder)).toMatchObject({ status: 'passed', host: 'jail' });
 });
+
+test.skipIf(!canGrade('go'))(
+  'the files of a program in Go build without their folders',
+  async () => {
+    const folder = folderWith({});
+    await writeStarter('go', labDir, folder);
+    const flat = ['node.go', 'netsplit/netsplit.go'].map((path) => [
+      basename(path),
+      readFileSync(join(folder, path), 'utf8'),
+    ]);
+    expect(await grade(folderWith(Object.fromEntries(flat)))).toMatchObject({ status: 'passed' });
+  },
+);
 
 test.skipIf(!canGrade('rust'))(
   'a program in Rust runs, and its compiler cannot read the grader’s files',

@@ -25,10 +25,16 @@ test.for([
     '*** Error compiling\n  File "node.py", line 1\nSyntaxError: invalid syntax',
     'SyntaxError: invalid syntax',
   ],
+  ['a build of Go', 'go: cannot find main module', 'go: cannot find main module'],
 ])('follow-up.csv has the first error of %s', ([, output, cause]) => {
   expect(whyIfAllFail('not-loaded', () => `The program does not compile:\n${output}`)).toBe(
     `The program does not compile: ${cause} (0 points)`,
   );
+});
+
+test('follow-up.csv has the error with which a program ended at its start', () => {
+  const message = `The program ended at its start.\nTraceback:\n  File "node.py", line 6\nModuleNotFoundError: No module named 'session'`;
+  expect(whyIfAllFail('not-loaded', () => message)).toContain("No module named 'session'");
 });
 
 test('follow-up.csv suspects the starter unless all tests fail by one error', () => {

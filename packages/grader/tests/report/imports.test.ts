@@ -257,6 +257,14 @@ it('says once in Moodle’s feedback why the code did not run', () => {
   ]);
 });
 
+it('gives the compiler’s first error in Moodle’s feedback', () => {
+  const message = 'The program does not compile:\n# lab\n./node.go:3:1: undefined: x';
+  const failed = verdicts('hash-of-ada', [...VISIBLE, 'C1'], { why: 'not-loaded', message });
+  expect(moodleCsv(book({ roster: [ada], handIns: [handIn('ada')], verdicts: failed }))).toContain(
+    'does not compile: ./node.go:3:1: undefined: x',
+  );
+});
+
 it('does not take two files of one partner for two partners', () => {
   const all = book({
     roster: [ada, bob].map((student) => ({ ...student, group: 'Monday' })),

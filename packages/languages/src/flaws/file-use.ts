@@ -13,3 +13,10 @@ export function placeOfFileUse(folder: string): string | undefined {
   const { language, placeOf } = searchOwnCode(folder);
   return placeOf(FILE_USE[language]);
 }
+
+/** The first line that may load code from outside of the folder. A hand-in has only the folder. */
+export function placeOfOutsideImport(folder: string): string | undefined {
+  return searchOwnCode(folder).placeOf(
+    /\bsys\.path\s*(\.\s*(append|insert|extend)\b|\+?=|\[.*\]\s*=)|#\[path\b/,
+  );
+}

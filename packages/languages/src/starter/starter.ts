@@ -19,17 +19,25 @@ export async function writeStarter(
   labDir: string,
   folder: string,
 ): Promise<void> {
-  const write = (path: string, text: string): void => {
+  for (const [path, text] of Object.entries(await starterFiles(language, labDir))) {
     mkdirSync(dirname(join(folder, path)), { recursive: true });
     writeFileSync(join(folder, path), text);
-  };
-  for (const [path, text] of Object.entries(STARTERS[language](await outlineOf(labDir)))) {
-    write(
-      path,
-      text.replace(/^\s*(\/\/|# ).*/gm, (comment) => adviceIn(language, comment)),
-    );
   }
-  write(LANGUAGES[language].library, readFileSync(libraryFile(language), 'utf8'));
+}
+
+/** The texts of a starter, by their paths. */
+export async function starterFiles(
+  language: Language,
+  labDir: string,
+): Promise<Readonly<Record<string, string>>> {
+  const own = Object.entries(STARTERS[language](await outlineOf(labDir))).map(
+    ([path, text]) =>
+      [path, text.replace(/^\s*(\/\/|# ).*/gm, (comment) => adviceIn(language, comment))] as const,
+  );
+  return {
+    ...Object.fromEntries(own),
+    [LANGUAGES[language].library]: readFileSync(libraryFile(language), 'utf8'),
+  };
 }
 
 /** The types, constants, roles and functions of a lab. */

@@ -13,7 +13,7 @@ export function defineSeeds(command: Command, context: Context, finish: Finish):
       await withRound(
         optionsOf<PlaceOptions>(own),
         context,
-        async (store, { round, salt, commitment }) => {
+        async (store, { round, settings, salt, commitment }) => {
           await store.log({ round: round.name, what: 'seeds-told', details: {} });
           terminal.say(`Round ${round.name}`);
           terminal.say(`Seeds       ${round.seeds.join(',')}`);
@@ -27,6 +27,8 @@ export function defineSeeds(command: Command, context: Context, finish: Finish):
           terminal.say(
             `  npx netsplit test ${round.lab} --runs ${round.runs} --seed ${round.seeds[0]}`,
           );
+          if ((settings.languages ?? []).length > 0)
+            terminal.say('For a program in another language, add --bin and its folder.');
           terminal.answer({ round: round.name, seeds: round.seeds, salt, commitment });
         },
       );

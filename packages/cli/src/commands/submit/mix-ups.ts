@@ -73,11 +73,12 @@ const DATA = /^[^.].*\.(json|ya?ml|toml|ini|cfg|conf|csv|txt)$/i;
 const OF_TOOLS =
   /^(Cargo\.toml|pyproject\.toml|requirements.*\.txt|pyrightconfig\.json)$|\.receipt\.json$/;
 
-/** In grading a program has no files. Warns of data beside its sources, and of a line that opens a file. */
+/** In grading a program has no files. Warns of data beside its sources, and of a line that opens a file or loads other code. */
 export async function fileWarnings(folder: string): Promise<readonly string[]> {
-  const { placeOfFileUse } = await import('@netsplit/languages');
+  const { placeOfFileUse, placeOfOutsideImport } = await import('@netsplit/languages');
   const data = readdirSync(folder).filter((name) => DATA.test(name) && !OF_TOOLS.test(name));
   const place = placeOfFileUse(folder);
+  const outside = placeOfOutsideImport(folder);
   return [
     ...(data.length === 0
       ? []
@@ -86,6 +87,11 @@ export async function fileWarnings(folder: string): Promise<readonly string[]> {
       ? []
       : [
           `${place} opens a file. In grading that fails: remove the line, or make sure that it never runs.`,
+        ]),
+    ...(outside === undefined
+      ? []
+      : [
+          `${outside} may load code from another folder. Only this folder is packed: copy that code into it, and import it from there.`,
         ]),
   ];
 }

@@ -123,7 +123,11 @@ function build(toolchain: Toolchain, files: readonly SubmittedFile[]): Buffer | 
     // A compiler that fails gives 1. No status, or one above 128, means that a signal has ended the jail: Ctrl-C, say.
     if (!pid || ((status === null || status > 128) && error === undefined))
       throw new JailUnavailable('The compiler’s jail did not run to its end.');
-    const said = printable(stderr.subarray(0, MOST_MESSAGE_CHARACTERS));
+    // Newer versions of Go complain of the missing /proc before each build.
+    const said = printable(stderr.subarray(0, MOST_MESSAGE_CHARACTERS)).replace(
+      /^.*failed to start telemetry sidecar.*\n/,
+      '',
+    );
     return error === undefined && said !== ''
       ? said
       : 'The compiler exceeded its limit of time, memory or output.';
