@@ -12,6 +12,8 @@ export function givenFunctionReminder(labDir: string): (advice: string) => strin
     if (!advice.endsWith('.')) return advice;
     // The advice on a mistake of translation says the same already.
     if (advice.startsWith('First compare your ')) return advice;
+    if (advice.includes('ready-made'))
+      return `${advice} Your program has the ready-made code only after you have translated it from the lab's given.ts.`;
     names ??= declarationsOf(labDir)
       .filter(({ node, isExported }) => isExported && node.type === 'FunctionDeclaration')
       .map(({ name }) => name);

@@ -98,6 +98,7 @@ test('advice that names given functions reminds a program of its own versions', 
   expect(remind('Use compareStamps, and ask keep(texts, text).')).toMatch(
     /text\)\. If you have translated compareStamps and keep, compare your version/,
   );
+  expect(remind('The ready-made links need those two.')).toMatch(/only after you have translated/);
   for (const other of [
     'Always keep the checksum.',
     'by compareStamps, s2 wins',

@@ -288,6 +288,35 @@ run({"node": Odd})
   });
 });
 
+test.skipIf(!hasPython)('an object of an own class in the class body is a field, too', () => {
+  const program = `
+import enum, logging, sys
+from netsplit import Node, run
+
+class Table:
+    def __init__(self, rows):
+        self.rows = rows
+
+class Role(enum.Enum):
+    FIRST = 1
+
+class Odd(Node):
+    table = Table([])
+    printer = Table(sys.stderr)
+    role = Role.FIRST
+    logger = logging.getLogger()
+
+    def on_start(self):
+        self.table.rows.append(self.id)
+
+run({"node": Odd})
+`;
+  const second = { ...START, node: 2, id: 'n2' };
+  expect(answersOf(program, START, second, { type: 'state', node: 2 }).at(-1)).toEqual({
+    state: { table: expect.objectContaining({ rows: ['n2'] }) },
+  });
+});
+
 test.skipIf(!hasPython)('in a handler, the module random draws the numbers of the node', () => {
   const program = (draws: string): string => `
 import random
