@@ -223,6 +223,19 @@ test('a committed read of undefined gets a warning, because it hides anomalies',
   expect(warn).toHaveBeenCalledWith(expect.stringContaining('give null for a missing key'));
 });
 
+test('a model that refuses with null gets a warning, because null is a state', () => {
+  const warn = vi.spyOn(console, 'warn').mockImplementation(() => undefined);
+  onTestFinished(() => warn.mockRestore());
+  const step = (state: unknown, input: { value?: number }, output: unknown) =>
+    'value' in input ? input.value : output === state ? state : null;
+  verdictOf(stale(null, { output: null }), own(5, step));
+  expect(warn).not.toHaveBeenCalled();
+  verdictOf(stale(), own(5, step));
+  expect(warn).toHaveBeenCalledWith(
+    expect.stringContaining('returned null, which counts as a state'),
+  );
+});
+
 test('a level in the place of the options is refused', () => {
   expect(() => checkIsolation([], 'strict-serializable' as never)).toThrow('{ level:');
   expect(checkIsolation([], 'serializable' as never).verdict).toBe('holds');
