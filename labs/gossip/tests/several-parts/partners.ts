@@ -11,6 +11,7 @@ import {
 import type { Aggregation, AntiEntropy, Gossip } from '../../contract.ts';
 import type { Manner } from '../../given.ts';
 import { aggregators, newTransfers } from '../aggregators.ts';
+import { drawAfterSilence } from '../part-a/silent-partner.ts';
 import { compareAfterAQuietTime } from '../part-b/quiet-time.ts';
 import { replicas, write, type Replicas } from '../replicas.ts';
 import { cycles, isRumour, learnings, sites, type Sites } from '../sites.ts';
@@ -150,6 +151,7 @@ export const partnersOfRumours: LabTest = labTest<Gossip>({
     expectRepeatedPartners(cluster, contacts);
     await tellItBack(subject, seed);
     await tellItTwice(subject, seed);
+    await drawAfterSilence(subject, seed);
   },
 });
 
