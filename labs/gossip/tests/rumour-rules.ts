@@ -123,7 +123,7 @@ export const interestIsLostByTheRule = invariant<Gossip>(
             act,
             interest.tiredAt === act.event
               ? 'When you output tired, send nothing more for that rumour, not even in the same cycle. Go on with the next rumour.'
-              : 'A rumour is hot only once. After tired, it stays known and is never spread again, also if a request or another site brings it once more.',
+              : 'A rumour is hot only once. After tired, it stays known and is never spread again, also if a request or another site brings it once more. If several are hot, remove that very rumour, not the first or the last of your list.',
           );
         }
         const { manner, counter, spread } = interest;
@@ -154,7 +154,7 @@ export const interestIsLostByTheRule = invariant<Gossip>(
           report(
             `${act.node} spread "${rumour}" once more after ${countedContacts(counter)} (${mannerText(manner)})${lastContact(interest)}`,
             act,
-            `${otherAnswer(cluster, act.node, rumour, interest)}${withOtherManner(cluster, act.node, manner, adviceIfTooLate(interest))}`,
+            `${otherAnswer(cluster, act.node, rumour, interest)}${withOtherManner(cluster, act.node, manner, adviceIfTooLate(interest), (other) => other.k > manner.k)}`,
           );
         }
         interest.contactIn = cycle;
@@ -169,7 +169,7 @@ export const interestIsLostByTheRule = invariant<Gossip>(
         return report(
           `${act.node} output a second time that it is tired of "${act.data.rumour}"`,
           act,
-          'When you output tired, remember that the rumour is no longer hot. Later cycles neither judge it nor spread it.',
+          'When you output tired, remember that the rumour is no longer hot. Later cycles neither judge it nor spread it. If several are hot, remove that very rumour, not the first or the last of your list.',
         );
       }
       judge(interest);
@@ -191,7 +191,13 @@ export const interestIsLostByTheRule = invariant<Gossip>(
         report(
           `${act.node} lost interest in "${act.data.rumour}" after ${countedContacts(counter)} (${mannerText(manner)})${lastContact(interest)}`,
           act,
-          withOtherManner(cluster, act.node, manner, adviceIfTooSoon(interest)),
+          withOtherManner(
+            cluster,
+            act.node,
+            manner,
+            adviceIfTooSoon(interest),
+            (other) => other.k < manner.k,
+          ),
         );
       }
     };
@@ -243,18 +249,20 @@ function adviceIfTooSoon({ manner, answer }: Interest): string | undefined {
   return 'Store that answer with its rumour, and let no answer to an earlier contact replace it. When the next cycle begins, knew: false sets the counter back to 0. Only knew: true or a missing answer counts: do not take false for missing.';
 }
 
-/** A site that has met several manners may have judged by the wrong one. */
+/** A site that has met several manners may have judged by the wrong one. If two differ only in k, `fits` says whether that explains the failure. */
 function withOtherManner(
   cluster: Sites,
   node: NodeId,
   manner: Manner,
   advice: string | undefined,
+  fits: (other: Manner) => boolean,
 ): string | undefined {
   for (const act of cluster.acts) {
     if (act.kind !== 'requested' && act.kind !== 'delivered') continue;
     const came = act.kind === 'requested' ? act.request : act.message;
     if (act.node !== node || came.kind === 'feedback') continue;
-    if (mannerText(came.manner) === mannerText(manner)) continue;
+    const { counts, by } = came.manner;
+    if (counts === manner.counts && by === manner.by && !fits(came.manner)) continue;
     return `${advice ?? JUDGE_ONCE} Check the manner, too: ${node} also got "${came.rumour}" with ${mannerText(came.manner)} (#${act.event}). Each rumour keeps the manner with which the site learned it.`;
   }
   return advice;
