@@ -3,8 +3,10 @@
 import { explained, labTest, type Explainer } from '@netsplit/harness';
 import type { Gossip } from '../../contract.ts';
 import { cycleAt, type Manner } from '../../given.ts';
+import { lateAfterUseful } from '../causes/wrong-counter.ts';
 import { feedbackIsOfTheCyclesStart, interestIsLostByTheRule } from '../rumour-rules.ts';
 import { cycles, IN_STEP, isFeedback, sites, type Sites } from '../sites.ts';
+import { followUsefulByLateFeedback } from './late-feedback.ts';
 
 const CONTACTS = 6;
 const LONG: Manner = { counts: 'blind', by: 'counter', k: CONTACTS };
@@ -60,6 +62,8 @@ const lateAnswer: Explainer<Gossip> = (cluster, { kind, event }) => {
     ({ message, atMs }) => message.kind === 'feedback' && message.cycle < cycleAt(atMs),
   );
   if (kind !== 'invariant' || late === undefined || late.node !== node) return undefined;
+  // With more sites, the present partner may be another.
+  if (cluster.nodes.length > 2) return undefined;
   return {
     sentence: `In cycle ${cycleAt(late.atMs)}, ${node} got the answer to its contact of cycle ${late.message.cycle} from the same partner (#${late.event})`,
     advice: `If A3 and A11 pass, look at that late answer. ${COMPARE_CYCLES}`,
@@ -82,10 +86,12 @@ export const lateAnswerOfThePartner = explained(
           await cluster.runFor(cycles(4.5));
           expectAnAnswer(cluster);
         }
+        await followUsefulByLateFeedback(subject, seed);
       },
     }),
   ],
   lateAnswer,
+  lateAfterUseful,
 );
 
 function tell(cluster: Sites, site: string, manner: Manner, atMs: number): void {

@@ -29,3 +29,29 @@ export async function mixLateAndTimelyFeedback(
     await cluster.runFor(cycles(3.5));
   }
 }
+
+/** One run in four has the wanted contacts, so all runs miss them with a probability of 1e-4. */
+const RUNS = 32;
+
+/** If s1 draws s2 and then s3, the late answer "I knew it" follows a useful one. The invariant checks that s1 goes on. */
+export async function followUsefulByLateFeedback(
+  subject: Subject<Gossip>,
+  seed: number,
+): Promise<void> {
+  const manner: Manner = { counts: 'feedback', by: 'counter', k: 2 };
+  const ofS2 = { kind: 'rule', atMs: 0, from: 's2' } as const;
+  for (let run = 0; run < RUNS; run++) {
+    const cluster = sites(subject, 3, {
+      seed: seed + run,
+      invariants: [interestIsLostByTheRule],
+      faults: [
+        { ...ofS2, message: 'rumour', verdict: 'drop' },
+        { ...ofS2, message: 'feedback', verdict: 'delay', byMs: cycles(1.5) },
+      ],
+    });
+    for (const site of ['s1', 's2']) {
+      cluster.request(site, { kind: 'tell', rumour: 'tea', manner }, { atMs: cycles(0.5) });
+    }
+    await cluster.runFor(cycles(3.5));
+  }
+}
