@@ -45,3 +45,35 @@ export const halvedInVain: Explainer<Aggregation> = (cluster, { kind, event }) =
       'First look for a partner that owes no receipt. Halve only if you find one, and send it the other halves. A retry takes no mass.',
   };
 };
+
+/** A node sent half of its weight, and a whole number or a short fraction near half of its sum. */
+export const roundedHalf: Explainer<Aggregation> = (cluster, { kind, event }) => {
+  const gave = newTransfers(cluster).find((act) => act.event === event);
+  if (kind !== 'invariant' || gave?.message.kind !== 'transfer') return undefined;
+  const had = cluster
+    .outputs('holds')
+    .findLast((act) => act.node === gave.node && act.event < gave.event)?.data;
+  const { sum, weight } = gave.message;
+  if (had === undefined || !isClose(weight, had.weight / 2)) return undefined;
+  if (isClose(sum, had.sum / 2) || !(Math.abs(sum - had.sum / 2) < 1)) return undefined;
+  // Code that sends all of a small sum, or none of it, does not round.
+  if (sum === had.sum || sum === 0) return undefined;
+  return {
+    sentence: `It rounded half of the sum, which is ${had.sum / 2}`,
+    advice:
+      'Do not round a sum or a weight: divide both by 2. Only the measurement is a whole number.',
+  };
+};
+
+/** A node sent the right halves, and its last output is still the one from before. */
+export const unshownHalving: Explainer<Aggregation> = (cluster, { kind, event, sentence }) => {
+  const gave = newTransfers(cluster).find((act) => act.event === event);
+  if (kind !== 'invariant' || gave === undefined || !sentence.includes('By its messages'))
+    return undefined;
+  if (cluster.outputs('holds').some((act) => act.event === event)) return undefined;
+  return {
+    sentence: `${gave.node} sent a transfer at #${gave.event}, and output nothing then`,
+    advice:
+      "Call output('holds', …) after each change of your mass, also when you give half of it away. The tests see only that output, not your fields.",
+  };
+};

@@ -5,12 +5,12 @@ import { idleNode } from '../idle-node.ts';
 import { missingRetry } from '../missing-retry.ts';
 import { stoppedTimer } from '../stopped-timer.ts';
 import { ignoredReceipt } from '../waiting-transfer.ts';
-import { halvedInVain, unshownTransfer } from '../wrong-mass.ts';
+import { halvedInVain, roundedHalf, unshownHalving, unshownTransfer } from '../wrong-mass.ts';
 import { withCauses } from './with-causes.ts';
 
 export const explainedD = withCauses(
   withCauses(partD, {
-    D1: [unshownTransfer],
+    D1: [unshownTransfer, unshownHalving, roundedHalf],
     D3: [
       halvedInVain,
       (cluster, { kind }) => (kind === 'stalled' ? missingRetry(cluster) : undefined),
