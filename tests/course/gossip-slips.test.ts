@@ -48,6 +48,12 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
     ],
   ],
   [
+    'a counter that is never set back',
+    'A4',
+    /^(?!.*one counter for all).*sets the counter back to 0/,
+    [SITE, 'state.counter = 0;', ''],
+  ],
+  [
     'a site that judges by the manner of its latest rumour',
     'A4',
     /Check the manner, too/,

@@ -100,6 +100,15 @@ export const mixedRumours: Explainer<Gossip> = (cluster, violation) => {
   const own = answers.find((act) => act.message.rumour === message.rumour);
   const other = answers.findLast((act) => act.message.rumour !== message.rumour);
   if (own?.message.kind !== 'feedback' || other === undefined) return undefined;
+  const useless = cluster.delivered(
+    (act) =>
+      act.node === node &&
+      act.message.kind === 'feedback' &&
+      act.message.rumour === message.rumour &&
+      act.message.knew,
+  );
+  // A counter that is never set back explains that with one rumour alone.
+  if (own.message.knew && useless.length >= message.manner.k) return undefined;
   return own.message.knew
     ? {
         sentence: `In that cycle ${node} also spread "${other.message.rumour}"`,

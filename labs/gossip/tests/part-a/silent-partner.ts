@@ -21,6 +21,8 @@ export async function drawAfterSilence(subject: Subject<Gossip>, seed: number): 
     cluster.request(site, { kind: 'tell', rumour: 'tea', manner }, { atMs: cycles(0.5) });
   }
   await cluster.runFor(cycles(manner.k + 0.5));
+  // A site that gives up has too few contacts to judge. A11 names that mistake.
+  if (cluster.outputs('tired').length > 0) return;
   // Each of these contacts follows the first unanswered one of a row.
   const next = REACHABLE.flatMap((site) =>
     cluster
