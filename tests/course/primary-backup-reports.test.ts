@@ -622,3 +622,15 @@ test.each<[string, string, Edit[], RegExp]>([
   const [failure] = await failuresWith('primary-backup', edits, id);
   expect(`${failure?.violation.sentence}. ${failure?.advice}`).toMatch(said);
 });
+
+test('B15 follows both answers back to their servers', { timeout: 120_000 }, async () => {
+  const confirmsAnyView = [
+    'server.ts',
+    'if (view !== this.view.number || this.copiedIn !== view) return;',
+    'if (this.copiedIn === 0) return;',
+  ] as const;
+  const [failure] = await failuresWith('primary-backup', [confirmsAnyView], 'B15');
+  expect(failure?.events.map(({ sentence }) => sentence).join('\n')).toMatch(
+    /s2 got forward\(view 2.*\n.*s1 got forwarded/,
+  );
+});

@@ -42,6 +42,20 @@ test('a failure names a command that shows why a handler returned early', async 
   expect(exitCode).toBe(0);
 });
 
+test('the command of a wrong answer shows the server that computed it', async () => {
+  const lab = new LoneLab();
+  lab.write(
+    'src/index.ts',
+    lab.read('solution/index.ts').replace(ECHO, "this.send(from, word + '!')"),
+  );
+  const waited = "what: 'the word comes back' });";
+  const checked = `${waited} cluster.expect(asked.response === 'hello', 'another word came back');`;
+  lab.write('tests/index.ts', lab.read('tests/index.ts').replace(waited, checked));
+  const { stdout } = await typed(lab, 'test', 'A1');
+  const [, server] = /#(\d+) .*s1 got hello/.exec(stdout) ?? [];
+  expect(/Your lines .* --lines (.*)/.exec(stdout)?.[1]?.split(',')).toContain(server);
+});
+
 test('each call keeps its own values, and operands that did not run are left out', async () => {
   expect(
     await linesOf(`const sum = (n: number): number => (n === 0 ? 0 : n + sum(n - 1));

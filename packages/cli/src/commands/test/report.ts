@@ -142,6 +142,10 @@ const MOST_EVENTS_WITH_LINES = 4;
 /** A search marks the event that breaks a rule. The wrong step is often one of those before it. */
 const SEARCHED_EVENTS_WITH_LINES = 5;
 
+/** A node that answers after a message may only pass on what other nodes have computed. */
+const PASSES_ON = /^\S+ got .*\banswered r\d/;
+const ANSWER_EVENTS_WITH_LINES = 3;
+
 /** The command that prints the statements of the events that a report marks, names or ends with. A program in another language has none. */
 function linesCommand(report: FailureReport, kind: TestResult['kind']): string | undefined {
   const { replay, violation, conclusion, traceFile, events } = report;
@@ -155,6 +159,8 @@ function linesCommand(report: FailureReport, kind: TestResult['kind']): string |
     .slice(0, MOST_EVENTS_WITH_LINES);
   if (chosen.length === 0 || violation.kind === 'nondeterminism') return undefined;
   if (kind === 'exhaustive') chosen.push(...told.slice(-SEARCHED_EVENTS_WITH_LINES));
+  else if (chosen.length === 1 && PASSES_ON.test(events.at(-1)?.sentence ?? ''))
+    chosen.push(...told.slice(-ANSWER_EVENTS_WITH_LINES));
   return `${replay} --lines ${told.filter((n) => chosen.includes(n)).join(',')}`;
 }
 

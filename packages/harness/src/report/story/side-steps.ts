@@ -30,11 +30,21 @@ export function sideStepsOf(
     (event) => earlierDeliveryOf(event, trace) ?? lastChangeOfEntries(event, steps) ?? [],
   );
   const requests = steps.filter((event) => event.kind === 'request');
+  // A search often ends with two answers that conflict, and either may be the wrong one.
+  const otherAnswers = kind === 'exhaustive' ? shown.slice(0, -1).filter(passesOn) : [];
   return [
     ...earlier,
+    ...otherAnswers.slice(-1).flatMap((answer) => stepsBehind(answer, trace)),
     ...cited.filter(passesOn).flatMap(({ cause }) => trace.eventAt(cause[0]) ?? []),
     ...(requests.length <= FEW_REQUESTS ? requests : []),
   ];
+}
+
+/** The event that sent an answer, and the event that caused that one, such as a backup's confirmation. */
+function stepsBehind({ cause }: TraceEvent, trace: Trace): readonly TraceEvent[] {
+  const sending = trace.eventAt(cause[0]);
+  const before = sending?.kind === 'message' ? trace.eventAt(sending.cause[0]) : undefined;
+  return [before, sending].filter((event) => event !== undefined);
 }
 
 /** A node that answers a request may only pass on what the sender of its message has computed. */
