@@ -166,6 +166,10 @@ export class RealCluster implements RealClient {
     return this.pidOf(node) !== undefined;
   }
 
+  isPaused(node: NodeId): boolean {
+    return this.#remotes.get(node)?.conditions.isPaused === true;
+  }
+
   /** Undefined while the node is down. */
   pidOf(node: NodeId): number | undefined {
     return this.#remotes.get(node)?.pid;

@@ -4,10 +4,11 @@ import { text } from 'node:stream/consumers';
 import type { RealLab } from '@netsplit/harness';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { expectProtected } from '../src/gateway/address.ts';
+import { followCommand } from '../src/gateway/commands.ts';
 import { openGateway } from '../src/gateway/gateway.ts';
 import type { Limits } from '../src/limits.ts';
 import { Listener } from '../src/listener.ts';
-import { call, probes, real } from './clusters.ts';
+import { call, probes, real, reboot } from './clusters.ts';
 
 const SECRET = 'sixteen-letters-or-more';
 
@@ -108,4 +109,12 @@ it('bounds the open requests', async () => {
   expect(await Promise.race(both)).toMatch(/^429/);
   cluster.inject([{ kind: 'resume', node: 'n1', atMs: 0 }]);
   expect(await Promise.all(both)).toContain('200 ok');
+});
+
+it('refuses to restart a running node, and shows a pause that outlasts a kill', async () => {
+  const cluster = await real(await probes(1));
+  await expect(followCommand(cluster, 'restart n1')).rejects.toThrow('n1 is running');
+  await followCommand(cluster, 'pause n1');
+  await reboot(cluster, 'n1');
+  expect(await followCommand(cluster, 'status')).toMatch(/n1 \(pid \d+, paused\)/);
 });

@@ -46,7 +46,10 @@ export function commandList(cluster: RealCluster): string {
 /** The nodes with their process ids: `s1 (pid 4711), s2 (down)`. */
 export function processList(cluster: RealCluster): string {
   return cluster.nodes
-    .map((node) => `${node} (${cluster.isUp(node) ? `pid ${cluster.pidOf(node)}` : 'down'})`)
+    .map((node) => {
+      const process = cluster.isUp(node) ? `pid ${cluster.pidOf(node)}` : 'down';
+      return `${node} (${process}${cluster.isPaused(node) ? ', paused' : ''})`;
+    })
     .join(', ');
 }
 
@@ -69,6 +72,15 @@ function commandsOf(cluster: RealCluster): readonly Command[] {
     if (from === to) throw new RangeError('A link has two different nodes.');
     return inject({ kind: 'cut', links: [[from, to]], ...now });
   };
+  const restart = (node: string): string => {
+    const hasNoDisk = cluster.lab.withoutRestart?.some((role) =>
+      cluster.nodesOf(role).includes(node),
+    );
+    // Nothing would happen, and a student would take that for a restart that lost nothing.
+    if (cluster.isUp(node) && hasNoDisk !== true)
+      throw new RunRefused(`${node} is running.`, `First type: kill ${node}`);
+    return inject({ kind: 'restart', node, ...now });
+  };
   const stop = (): string => {
     void cluster.stop();
     return 'ok';
@@ -80,7 +92,8 @@ function commandsOf(cluster: RealCluster): readonly Command[] {
       run: (word: string) => run(cluster, word),
     })),
     { usage: 'kill <node>', run: (node) => inject({ kind: 'crash', node, ...now }) },
-    ...(['restart', 'pause', 'resume'] as const).map((kind) => ({
+    { usage: 'restart <node>', run: restart },
+    ...(['pause', 'resume'] as const).map((kind) => ({
       usage: `${kind} <node>`,
       run: (node: string) => inject({ kind, node, ...now }),
     })),
