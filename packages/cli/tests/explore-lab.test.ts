@@ -72,6 +72,12 @@ describe('netsplit explore of a lab', () => {
     expect(stdout).toContain(`See it         npx netsplit view ${trace}`);
     expect(exitCode).toBe(1);
 
+    // A search of the reference leaves that trace alone.
+    const kept = lab.read(trace);
+    lab.write('solution/index.ts', twice);
+    expect((await typed(lab, 'explore', '--solution')).stdout).toContain('echo-A1-solution.trace');
+    expect(lab.read(trace)).toBe(kept);
+
     const again = await typed(lab, 'replay', `${lab.dir}/${trace}`);
     expect(again.stdout).toContain('It failed again: 3 are under way');
     expect(again.stdout).toContain('these times are made up');

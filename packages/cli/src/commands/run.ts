@@ -72,7 +72,9 @@ async function run(lab: Lab, options: RunOptions, context: Context): Promise<Exi
     throw new UsageError(`${lab.name} stores no keys.`, 'Leave --clients out.');
   }
   const folder = join(homeOf(lab), '.netsplit', 'real');
-  const { trace: file = join(folder, `${lab.name}.trace`) } = options;
+  // The reference must not replace the trace of a student's run, which cannot be repeated.
+  const name = source === 'solution' ? `${lab.name}-solution` : lab.name;
+  const { trace: file = join(folder, `${name}.trace`) } = options;
   const trace = file === false ? undefined : new TraceDraft(resolve(desk.cwd, file));
   const view = new LiveView(terminal);
   const cluster: RealCluster = new RealCluster(code, {

@@ -65,7 +65,7 @@ export async function serveView(
 async function openingOf(
   lab: Lab,
   live: LiveLab,
-  { scenario, nodes, seed }: RunOptions,
+  { scenario, nodes, seed, solution }: RunOptions,
   { terminal }: Context,
 ): Promise<{ opening: Opening; title: string }> {
   const { freshCluster } = await import('@netsplit/viewer');
@@ -74,7 +74,7 @@ async function openingOf(
     return { opening, title: `${lab.manifest.title}, by hand` };
   }
   const { id, title } = await scenarioOf(lab, scenario);
-  if (scenario === undefined) {
+  if (scenario === undefined && solution !== true) {
     terminal.say(`${lab.manifest.title} has no failure to show: this is its first scenario.`);
   }
   return { opening: { kind: 'scenario', id, ...(seed === undefined ? {} : { seed }) }, title };

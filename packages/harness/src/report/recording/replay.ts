@@ -325,7 +325,9 @@ function originOf(header: TraceHeader, subject: Subject): Origin {
   }
   const kind = (origin as { kind?: unknown } | undefined)?.kind;
   if (kind === 'test' || kind === 'scenario' || kind === 'exploration') return origin as Origin;
-  throw new NotReplayable('this trace does not say which test or scenario it comes from');
+  throw new NotReplayable(
+    'this trace does not say which test or scenario it comes from, as with a run of real processes',
+  );
 }
 
 function aboutOf(header: TraceHeader): object {
