@@ -22,6 +22,16 @@ const EARLY_CHANGES: readonly Session[] = [
     advice:
       'A change may overtake an earlier one of its writer that it does not need. If you tell copies by the greatest number of each writer, hold a change back until all smaller numbers have come.',
   },
+  {
+    steps: [
+      edits('e1', 0, 'a'),
+      edits('e1', 0, '', 1),
+      edits('e1', 0, 'b'),
+      ...gets('e2', 0, 2, 1),
+    ],
+    advice:
+      'A change that only removes needs a number of its own, if you tell copies by their numbers. The number of the next character does not do: that character may arrive first. Or apply every copy of a remove, which does no harm.',
+  },
 ];
 
 const SPLIT_TOMBSTONE: Session = {

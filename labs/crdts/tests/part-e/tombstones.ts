@@ -3,6 +3,7 @@
 import { labTest } from '@netsplit/harness';
 import type { Crdts } from '../../contract.ts';
 import { FUGUE } from '../readings.ts';
+import { expectTombstonesToCount } from './concurrent-tombstones.ts';
 import { edits } from './text-cases.ts';
 import { expectRightSession, SYNC_ALL } from '../text-rules.ts';
 
@@ -41,5 +42,6 @@ export const besideTombstones = labTest<Crdts>({
         'Two writers may remove the same character. Go on with the other characters of a remove when one of them is a tombstone already.',
       );
     }
+    expectTombstonesToCount(subject.functions());
   },
 });
