@@ -94,7 +94,7 @@ export const partB: readonly LabTest[] = [
       title: 'a cleared key keeps only the elements that were added concurrently',
       reading: SETS,
       guide:
-        'Every add gets a new dot, even if its key has the element. Merge as in B3, with one causal context for the whole map. An add, a remove or a clear drops only dots under exactly its key, and leaves the context as it is. So skip no merge because one context covers the other.',
+        'Every add gets a new dot, even if its key has the element. Merge as in B3, with one causal context for the whole map. That holds for a key that only one side has, too: the other side may have cleared it. An add, a remove or a clear drops only dots under exactly its key, and leaves the context as it is. So skip no merge because one context covers the other.',
     },
     [
       [

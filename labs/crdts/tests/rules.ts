@@ -107,7 +107,7 @@ function adviceOnLack(cluster: Replicas, { node, event }: Act<Crdts>, element: s
   const next = own.find((act) => act.kind === 'output' && act.event > had.event);
   return own.some((act) => act.kind === 'started' && act.event === next?.event)
     ? `${lost}, and lost it in a restart. Write and sync every update before you answer or acknowledge it, a received one too.`
-    : `${lost}, and dropped it in #${next?.event}. A causal context claims a dot too many, or a dot was used twice.`;
+    : `${lost}, and dropped it in #${next?.event}. A causal context claims a dot too many, or a dot was used twice. If you leave an element out of a message because it is known, leave its dot out of the context, too.`;
 }
 
 export const causalConsistency = invariant<Crdts>(

@@ -41,6 +41,7 @@ export function expectRightSession(
   const changes: Change[] = [];
   const story: string[] = [];
   const earlier = new Set<string>();
+  let overtaking: string | undefined;
   const fail = (sentence: string): void =>
     functions.expect(false, `${sentence}. The session: ${story.join('; ')}`, undefined, advice);
   for (const [index, step] of steps.entries()) {
@@ -76,8 +77,10 @@ export function expectRightSession(
         if (step.kind === 'sync' || (step.kind === 'deliver' && step.change === number))
           got.add(change);
       }
+      if (step.kind === 'deliver') overtaking = toldOvertaking(step, changes, got) ?? overtaking;
     }
-    const objection = wrongCharacters(text, removedBefore, got) ?? wrongOrder(text, earlier);
+    const objection =
+      wrongCharacters(text, removedBefore, got) ?? wrongOrder(text, earlier, overtaking);
     if (objection !== undefined) fail(`${has}, ${objection}`);
     earlier.add(text);
   }
@@ -110,7 +113,7 @@ function wrongCharacters(
     return `although it has got the change that inserts "${wrong}", and none that removes it`;
   const advice = removedBefore.includes(wrong)
     ? '. A remove also holds against an insert that arrives later, or again'
-    : '. The method apply has to hide each character that a change removes';
+    : '. The method apply has to hide each character that a change removes, and must not take that change for a copy';
   return `although it has got the change that removes "${wrong}"${advice}`;
 }
 
@@ -118,15 +121,36 @@ function removedBy(changes: ReadonlySet<Change>): string {
   return [...changes].map((change) => change.removed).join('');
 }
 
-function wrongOrder(text: string, earlier: ReadonlySet<string>): string | undefined {
+/** Tells a delivery if the replica lacks a change that the writer had. */
+function toldOvertaking(
+  { replica, change }: Extract<TextStep, { kind: 'deliver' }>,
+  changes: readonly Change[],
+  got: ReadonlySet<Change>,
+): string | undefined {
+  const missing = changes[change]?.past.find((one) => !got.has(one));
+  return (
+    missing &&
+    `${replica} got change ${change} before change ${changes.indexOf(missing)}, which its writer had`
+  );
+}
+
+function wrongOrder(
+  text: string,
+  earlier: ReadonlySet<string>,
+  overtaking: string | undefined,
+): string | undefined {
   if (earlier.has(text)) return undefined;
+  const early =
+    overtaking === undefined
+      ? ''
+      : `${overtaking}: check that an insert waits for every character that it names. `;
   for (const other of earlier) {
     const shared = text.split('').filter((one) => other.includes(one));
     const at = shared.findIndex(
       (one, index) => other.indexOf(one) > other.indexOf(shared[index + 1] ?? one),
     );
     if (at >= 0)
-      return `with "${shared[at]}" before "${shared[at + 1]}", but the text "${other}" had them in the other order. Check that the left and the right children are both sorted by their whole ids, whenever they arrived and whether or not they are removed`;
+      return `with "${shared[at]}" before "${shared[at + 1]}", but the text "${other}" had them in the other order. ${early}If you keep a tree, check that the left and the right children are both sorted by their whole ids, whenever they arrived and whether or not they are removed`;
   }
   return undefined;
 }

@@ -45,7 +45,7 @@ const lateDeltaTest = labTest<Crdts>({
         adviceOnSize(
           cluster,
           node,
-          'Drop each delta that all peers have acknowledged, the latest one too.',
+          'Drop each delta that all peers have acknowledged, the latest one too. If you send no delta back to its sender, that peer never acknowledges it: send the number of the interval all the same, or do not wait for that peer.',
         ),
       );
     }

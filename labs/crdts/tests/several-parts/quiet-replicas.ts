@@ -35,7 +35,7 @@ export const quietCounters = labTest<Crdts>({
   id: 'A24',
   title: 'a replica passes on a state that has not changed its value, to a peer that was away',
   reading: CONVERGENCE,
-  guide: `First make A8 pass. A merge may change the state and leave the value as it was: that state is news, too, so keep it and pass it on. If the state is right, only the output is missing: show each new value, also 0. ${FOR_EACH_PEER}`,
+  guide: `First make A8 pass. A merge may change the state and leave the value as it was: that state is news, too, so keep it and pass it on. A peer that has your value may still lack your state. If the state is right, only the output is missing: show each new value, also 0. ${FOR_EACH_PEER}`,
   run: async (subject) => {
     const cluster = replicas(subject, { counter: 3 }, [updatesAreLocal]);
     await cluster.runFor(SETTLE_MS);
