@@ -3,11 +3,13 @@
 import type { Subject } from '@netsplit/harness';
 import type { ConsistentHashing } from '../../contract.ts';
 import { deed } from '../causes/unanswered.ts';
-import { COPIES, KEEPERS, others } from '../five.ts';
+import { COPIES, KEEPERS, others, STAND_INS } from '../five.ts';
 import { answered, get, kept, listed, stored, storeOf } from '../store.ts';
 import { allowForRepair } from './repair-time.ts';
 
-const [WRITER = '', , STALE = ''] = KEEPERS;
+const STALE = KEEPERS.at(-1) ?? '';
+/** No keeper, so the read does not need its answer. */
+const WRITER = STAND_INS.at(-1) ?? '';
 
 /** Fails the test unless this read repairs the copy of the keeper that serves it. */
 export async function expectReaderRepaired(
@@ -21,6 +23,8 @@ export async function expectReaderRepaired(
   // The cut has to drop the copies of the write that are under way.
   await store.runFor(330);
   store.heal();
+  // The writer may still send its write, which would do the work of the read.
+  store.cutOneWay(WRITER, STALE);
   const read = get(store, STALE, 'k1', r, sloppy);
   await answered(store, read);
   await allowForRepair(store, [STALE]);
