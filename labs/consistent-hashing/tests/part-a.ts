@@ -6,8 +6,9 @@ import { failForKey } from './causes/wrong-key.ts';
 import { expectAllBitsCount } from './close-places.ts';
 import { ownersByDefinition, pointsOf } from './definition.ts';
 import { keys, memberships, names, namesOf, reversed, without } from './memberships.ts';
-import { adviceOnSharedPlace, compareThePoints } from './part-a/advice.ts';
+import { adviceOnSharedPlace, adviceOnTieAfterWrap, compareThePoints } from './part-a/advice.ts';
 import { adviceOnCrowded } from './part-a/crowded.ts';
+import { adviceOnSlip } from './part-a/slips.ts';
 import { type Called, moves, placed } from './placement.ts';
 import { expectNamesAreTexts } from './tied-names.ts';
 import { counted, toldKeys, toldMembership } from './told.ts';
@@ -40,7 +41,7 @@ const theNextPointOwns = labTest<ConsistentHashing>({
     const asked = KEYS.filter((key) => placeOf(key, SMALL.bits) <= last);
     // In one of the two lists, the points are not in their order on the ring.
     for (const listed of [SMALL, reversed(SMALL)])
-      expectByDefinition(functions, listed, asked, compareThePoints(SMALL));
+      expectWithSlips(functions, listed, asked, compareThePoints(SMALL));
     expectAllBitsCount(functions, (ring, close) => functions.call('ringOwners', ring, close));
   },
 });
@@ -69,7 +70,7 @@ const tiesGoByName = labTest<ConsistentHashing>({
     'order in which it was listed, and two programs list members in different orders.',
   run: async (subject) => {
     const functions = subject.functions();
-    expectByDefinition(functions, SPACIOUS, KEYS, SEVERAL_POINTS);
+    expectWithSlips(functions, SPACIOUS, KEYS, SEVERAL_POINTS);
     for (const listed of [CROWDED, reversed(CROWDED)])
       expectByDefinition(functions, listed, KEYS, (key, is) => adviceOnCrowded(listed, key, is));
     expectNamesAreTexts(functions, 'ringOwners');
@@ -248,7 +249,9 @@ const everyMembership = labTest<ConsistentHashing>({
   run: async (subject) => {
     const functions = subject.functions();
     for (const membership of everyPartOf(EVERYONE)) {
-      expectByDefinition(functions, membership, A_KEY_FOR_EVERY_PLACE);
+      expectByDefinition(functions, membership, A_KEY_FOR_EVERY_PLACE, (key, is) =>
+        adviceOnTieAfterWrap(membership, key, is),
+      );
       const before = placed(functions, 'ringOwners', membership, A_KEY_FOR_EVERY_PLACE);
       for (const leaver of membership.members.length > 1 ? namesOf(membership) : []) {
         const left = without(membership, [leaver]);
@@ -290,12 +293,31 @@ function lastPlaceOf(membership: Membership): number {
   return pointsOf(membership).at(-1)?.place ?? 0;
 }
 
+/** For many keys on a small ring: a slip that explains all their owners is then seldom a coincidence. */
+function expectWithSlips(
+  functions: Called,
+  membership: Membership,
+  asked: readonly string[],
+  advice: string,
+): void {
+  expectByDefinition(functions, membership, asked, (_key, _is, owners) => {
+    const slip = adviceOnSlip(membership, owners);
+    return slip === undefined ? advice : `${slip} ${advice}`;
+  });
+}
+
+type Advise = (
+  key: string,
+  is: string | undefined,
+  owners: ReadonlyMap<string, string>,
+) => string | undefined;
+
 /** Fails the test at the first key that has a wrong owner, and says which points are next to the key. */
 function expectByDefinition(
   functions: Called,
   membership: Membership,
   asked: readonly string[],
-  advice?: string | ((key: string, is: string | undefined) => string | undefined),
+  advice?: string | Advise,
 ): void {
   const owners = placed(functions, 'ringOwners', membership, asked);
   const expected = ownersByDefinition(membership, asked);
@@ -307,7 +329,7 @@ function expectByDefinition(
       expected: should,
       sentence: wrongOwner(membership, key, is ?? '', should ?? ''),
       advice:
-        (typeof advice === 'function' ? advice(key, is) : advice) ??
+        (typeof advice === 'function' ? advice(key, is, owners) : advice) ??
         adviceOnSharedPlace(membership, key),
       ask: (alone) => functions.call('ringOwners', membership, alone),
     });

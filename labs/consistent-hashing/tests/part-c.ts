@@ -26,7 +26,7 @@ import {
   reversed,
   without,
 } from './memberships.ts';
-import { adviceOnBucket, adviceOnTurn, COMPARE_THE_SCORES, roundsOfJump } from './part-c/advice.ts';
+import { adviceOnBucket, adviceOnScores, adviceOnTurn, roundsOfJump } from './part-c/advice.ts';
 import { type Called, expectOneEach, moves, placed } from './placement.ts';
 import { counted } from './told.ts';
 
@@ -87,7 +87,7 @@ const highestBidWins = functionProperty<ConsistentHashing, Placing>({
           key,
           expected,
           sentence: `the scores for ${key} are ${scores.join(', ')}. So its owner is ${expected}, and rendezvousOwners says ${owner}`,
-          advice: COMPARE_THE_SCORES,
+          advice: adviceOnScores(listed.bits, key, expected, owner),
           ask: (alone) => functions.call('rendezvousOwners', listed, alone),
         });
       }
@@ -189,7 +189,7 @@ const jumpIsThePublished = labTest<ConsistentHashing>({
           result[0] === expected,
           `for the hash ${hex(hash)} and ${counted(index + 1, 'bucket')} the published code gives ${expected}, and jumpBuckets ${result[0]}`,
           result,
-          `${roundsOfJump(hash, index + 1)} ${adviceOnBucket(result[0]) ?? COMPARE_THE_LOOP}`,
+          `${roundsOfJump(hash, index + 1)} ${adviceOnBucket(result[0], index + 1) ?? COMPARE_THE_LOOP}`,
         );
       }
     }
@@ -266,7 +266,9 @@ const jumpCountsByTheList = labTest<ConsistentHashing>({
           advice:
             listed === weighted
               ? 'These members have weights. Weights give points on the ring, and jump hash has no ring: each member is one bucket.'
-              : undefined,
+              : listed === membership
+                ? undefined
+                : 'Your owners were right for the list a, b, c, d. Do not sort the members here: jump hash alone depends on the order of the list.',
           ask: (alone) => functions.call('jumpOwners', listed, alone),
         });
       }

@@ -33,7 +33,7 @@ export function expectNamesAreTexts(
         key,
         expected,
         sentence: `with 1 bit, ${smaller} and ${greater} often tie. ${key} belongs to ${expected}, and ${scheme} says ${owner}`,
-        advice: `Pass membership.bits to placeOf. In a tie, compare the whole names of the members, not those of their points: '${smaller}' < '${greater}' is true. Do not change their case, or read numbers out of them.`,
+        advice: `Pass membership.bits to placeOf. In a tie, compare the whole names of the members, not those of their points: '${smaller}' < '${greater}' is true. Use < and not localeCompare. Do not change their case, or read numbers out of them.`,
         ask: (alone) => functions.call(scheme, membership, alone),
       });
     }

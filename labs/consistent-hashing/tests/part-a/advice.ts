@@ -1,7 +1,8 @@
 // Advice for a wrong owner on a small ring.
 
 import { type Membership, placeOf } from '../../given.ts';
-import { pointsOf } from '../definition.ts';
+import { ownersByDefinition, pointsOf } from '../definition.ts';
+import { adviceOnTie } from '../tied-points.ts';
 
 /** Lists the right points, so that a student can tell a wrong ring from a wrong search. */
 export function compareThePoints(membership: Membership, howMany = 'points'): string {
@@ -21,5 +22,20 @@ export function adviceOnSharedPlace(membership: Membership, key: string): string
   return (
     `Sort points of equal places by name: ${here.map(({ name }) => name).join(', ')}. Your search must find the first of them. ` +
     'A binary search that stops as soon as it meets the place of the key may find a later one: go on in the lower half.'
+  );
+}
+
+/** Advice for a wrong owner that has a point at the right place, if the key is after the last point. */
+export function adviceOnTieAfterWrap(
+  membership: Membership,
+  key: string,
+  said: string | undefined,
+): string | undefined {
+  const place = placeOf(key, membership.bits);
+  if (pointsOf(membership).some((point) => point.place >= place)) return undefined;
+  const onTie = adviceOnTie(membership, key, ownersByDefinition(membership, [key])[0], said);
+  return (
+    onTie &&
+    `${onTie} That also holds for a key after the last point: it goes to the very first point of the sorted list.`
   );
 }

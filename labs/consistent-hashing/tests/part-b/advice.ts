@@ -61,6 +61,8 @@ export function adviceOnWalk(
       ? 'Your list has the right members, in the order of the walk. Those that you passed over come last, after the first member of each zone.'
       : 'Your list has the right members in another order. Walk clockwise from the key, append each member when you meet it, and do not sort the list.';
   }
+  if (list[0] !== walk[0])
+    return `Your list does not begin with the owner of the key, ${walk[0]}. Begin the walk at the point that ringOwners finds: on the same ring, the first point that is not before placeOf(key, membership.bits).`;
   if (String(list) !== String(walk.slice(0, expected.length))) return undefined;
   return 'Your list has the first members of the walk, and two of them share a zone. Keep a set of the zones in the list, and pass over each member of such a zone. If your code does that, check where the walk ends: a member that you passed over does not count yet.';
 }

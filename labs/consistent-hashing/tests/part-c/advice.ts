@@ -1,10 +1,20 @@
 // Advice that shows the right steps, so that a student can find the first one that differs.
 
-import { type Hash64, permutationOf } from '../../given.ts';
+import { type Hash64, pairName, permutationOf, placeOf } from '../../given.ts';
 
-export const COMPARE_THE_SCORES =
+const COMPARE_THE_SCORES =
   'Print your scores with console.log. If they differ from these, use placeOf(pairName(member.name, key), membership.bits): the name comes first. ' +
   'If they are the same, check your comparison: keep the best score together with its member, also a score of 0, and let the names decide only between equal scores.';
+
+/** Advice for a wrong owner by rendezvous hashing. */
+export function adviceOnScores(bits: number, key: string, right: string, said: string): string {
+  const scoreOf = (name: string): number => placeOf(pairName(name, key), bits);
+  if (scoreOf(right) !== scoreOf(said)) return COMPARE_THE_SCORES;
+  return (
+    `${right} and ${said} have the same score, so their names decide. With > or >= on the scores alone, the order of your loop decides instead. ` +
+    'If you compare the names, print your scores with console.log: they tie only with placeOf(pairName(member.name, key), membership.bits).'
+  );
+}
 
 /** The values of the published loop in each round. */
 export function roundsOfJump({ high, low }: Hash64, buckets: number): string {
@@ -19,8 +29,10 @@ export function roundsOfJump({ high, low }: Hash64, buckets: number): string {
   return [start, ...rounds].join(' ');
 }
 
-/** Advice for a bucket below -1, which only a j with a sign gives. */
-export function adviceOnBucket(bucket: number | undefined): string | undefined {
+/** Advice for a bucket after the last, or below -1, which only a j with a sign gives. */
+export function adviceOnBucket(bucket: number | undefined, buckets: number): string | undefined {
+  if (bucket !== undefined && bucket >= buckets)
+    return `There is no bucket ${bucket}: the last is ${buckets - 1}. The loop runs only while j < buckets, and returns b, which is the last j that passed this check.`;
   if (bucket === undefined || bucket >= -1) return undefined;
   return 'Your bucket is negative, so j was. On numbers, |, ~~ and << give a sign from 2³¹ on: round j down with Math.floor, and write 2 ** 31 instead of 1 << 31. If your key is negative, cut it with BigInt.asUintN(64, …).';
 }

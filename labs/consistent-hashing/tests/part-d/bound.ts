@@ -55,12 +55,14 @@ const CASES: readonly Case[] = [
   },
 ];
 
+const GUIDE =
+  'First make D1, D2 and D5 pass. All members have one bound, which depends only on percent, keys.length and members.length. Each entry of `keys` adds one to a load.';
+
 export const oneBoundForAll = labTest<ConsistentHashing>({
   id: 'D6',
   title: 'a repeated key counts each time, and weights do not change the bound',
   reading: { work: 'mirrokni-2018', section: 'the description of the algorithm' },
-  guide:
-    'First make D1, D2 and D5 pass. All members have one bound, which depends only on percent, keys.length and members.length. Each entry of `keys` adds one to a load.',
+  guide: GUIDE,
   run: async (subject) => {
     const functions = subject.functions();
     for (const { members, percent, keys, story, advice } of CASES) {
@@ -71,7 +73,9 @@ export const oneBoundForAll = labTest<ConsistentHashing>({
       functions.expect(
         expected.every((owner, index) => owners[index] === owner),
         `${story}. At ${percent} % the bound is ${boundOf(membership, percent, keys.length)}, so the owners are ${expected.join(', ')}, ` +
-          `and boundedOwners says ${owners.join(', ')}. ${advice}`,
+          `and boundedOwners says ${owners.join(', ')}`,
+        undefined,
+        `${advice}. ${GUIDE}`,
       );
     }
   },
