@@ -166,6 +166,11 @@ export class RealCluster implements RealClient {
     return this.pidOf(node) !== undefined;
   }
 
+  /** Whether a node is silent, and a few more seconds will show whether it hangs. */
+  get hasNodeInDoubt(): boolean {
+    return this.#remotes.values().some(({ isInDoubt }) => isInDoubt);
+  }
+
   isPaused(node: NodeId): boolean {
     return this.#remotes.get(node)?.conditions.isPaused === true;
   }

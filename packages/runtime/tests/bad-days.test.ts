@@ -139,6 +139,22 @@ it('a node that hangs when the run ends leaves the run undecided', async () => {
   ]);
 });
 
+it('a silent node is in doubt until it answers, or until a kill would report it', async () => {
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
+  onTestFinished(() => void vi.useRealTimers());
+  const cluster = await real(await probes(1));
+  expect(cluster.hasNodeInDoubt).toBe(false);
+  vi.advanceTimersByTime(2 * LIMITS.heartbeatMs);
+  expect(cluster.hasNodeInDoubt).toBe(true);
+  await call(cluster, 'n1', ['id']);
+  expect(cluster.hasNodeInDoubt).toBe(false);
+  void call(cluster, 'n1', ['hang']);
+  vi.advanceTimersByTime(5 * LIMITS.heartbeatMs);
+  expect(cluster.hasNodeInDoubt).toBe(true);
+  vi.advanceTimersByTime(LIMITS.heartbeatMs);
+  expect(cluster.hasNodeInDoubt).toBe(false);
+});
+
 it('a crash is recorded before its restart, however short it is', async () => {
   const cluster = await real(await probes(1));
   await reboot(cluster, 'n1');

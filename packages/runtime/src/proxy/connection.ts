@@ -44,6 +44,12 @@ export class Connection {
     if (this.#orderBytes > this.#limits.frameBytes / 2) this.#flush();
   }
 
+  /** Whether the node has left a ping unanswered for a whole heartbeat, but not for so long that it seems to hang. */
+  get isInDoubt(): boolean {
+    const { suspectBeats } = this.#limits;
+    return !this.#hasEnded && this.#silentBeats > 1 && this.#silentBeats <= suspectBeats;
+  }
+
   /** Drops the node if it seems to hang. A kill would hide that. */
   endIfSilent(): void {
     if (this.#silentBeats > this.#limits.suspectBeats) this.end(this.#silence());

@@ -73,6 +73,10 @@ export class NodeProcess {
     return this.#ending !== undefined || this.#child.killed;
   }
 
+  get isInDoubt(): boolean {
+    return this.#connection?.isInDoubt === true;
+  }
+
   send(order: Order): void {
     this.#connection?.send(order);
   }

@@ -55,6 +55,10 @@ export class RemoteNode {
     return this.isUp ? this.#process?.pid : undefined;
   }
 
+  get isInDoubt(): boolean {
+    return this.#process?.isInDoubt === true;
+  }
+
   /** Starts a process, which waits for `start`. Resolves with false if it could not connect. */
   spawn(): Promise<boolean> {
     const process = this.#around.spawn((step) => this.#step(step));

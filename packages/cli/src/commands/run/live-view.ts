@@ -8,6 +8,9 @@ const REFRESH_MS = 100;
 /** Without a prompt, each new status takes a line. */
 const STATUS_LINE_MS = 1000;
 
+/** A run goes on after its time while a node is silent: otherwise an endless loop in its last seconds would pass. */
+const MOST_OVERTIME_MS = 6000;
+
 /** Shows a running cluster. In a terminal, the status is the prompt for commands. */
 export class LiveView {
   readonly #terminal: Terminal;
@@ -38,7 +41,8 @@ export class LiveView {
     if (interactive) this.#readCommands(cluster);
     const endMs = cluster.nowMs + forMs;
     const refresh = setInterval(() => {
-      if (cluster.nowMs >= endMs) void cluster.stop('the time is up');
+      const isWaiting = cluster.hasNodeInDoubt && cluster.nowMs < endMs + MOST_OVERTIME_MS;
+      if (cluster.nowMs >= endMs && !isWaiting) void cluster.stop('the time is up');
       else if (this.#terminal.closed) void cluster.stop();
       else this.#showStatus(cluster);
     }, REFRESH_MS);
