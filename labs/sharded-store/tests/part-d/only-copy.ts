@@ -86,6 +86,16 @@ async function expectKeptForAThirdGroup(subject: Subject<ShardedStore>): Promise
   await expectKeptFor(cluster, 'g3', moved, story);
 }
 
+/** g3 is the owner by now, and knows the configuration of the move to g2. */
+async function expectKeptForAnEarlierOwner(subject: Subject<ShardedStore>): Promise<void> {
+  const cluster = await storeWithValue(subject, ['g1', 'g2', 'g3']);
+  stop(cluster, 'g2');
+  await ask(cluster, move(SHARD, 'g2'));
+  const moved = await ask(cluster, move(SHARD, 'g3'));
+  const story = `while g2 was down, shard ${SHARD} was moved from g1 to g2, and on to g3`;
+  await expectKeptFor(cluster, 'g2', moved, story);
+}
+
 /** g1 comes to a configuration that is not about it any more. */
 async function expectKeptByAFormerMember(subject: Subject<ShardedStore>): Promise<void> {
   const cluster = await storeWithValue(subject, ['g1', 'g2', 'g3']);
@@ -113,6 +123,7 @@ const keptAfterLeave = labTest<ShardedStore>({
       await expectKeptFor(cluster, 'g2', back, story);
     }
     await expectKeptForAThirdGroup(subject);
+    await expectKeptForAnEarlierOwner(subject);
     await expectKeptByAFormerMember(subject);
     await expectManyCopiesKept(subject);
   },

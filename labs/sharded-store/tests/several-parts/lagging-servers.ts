@@ -4,6 +4,7 @@ import { answeredUnderLoad, labTest } from '@netsplit/harness';
 import type { ShardedStore } from '../../contract.ts';
 import { LOG, shardOf } from '../../given.ts';
 import { invariants } from '../rules.ts';
+import { expectServedByOneServer } from '../part-c/one-working-server.ts';
 import { expectServedWithoutRefusal } from '../part-c/silent-owner.ts';
 import { expectCheckAtEntry } from '../part-c/stale-arrival.ts';
 import {
@@ -71,6 +72,7 @@ export const outdatedRefusal = labTest<ShardedStore>({
     }
     await expectCheckAtEntry(subject);
     await expectServedWithoutRefusal(subject);
+    await expectServedByOneServer(subject);
   },
 });
 

@@ -8,6 +8,7 @@ import { expectLinearizable } from '../history.ts';
 import { doneWithLateCopy } from './late-copy.ts';
 import { sizeOf } from '../memory.ts';
 import { storeWithShard } from '../one-shard.ts';
+import { expectDeletedAfterRestart } from '../part-d/restart-before-confirmation.ts';
 import { invariants } from '../rules.ts';
 import {
   answerTo,
@@ -238,6 +239,7 @@ const lostConfirmation = labTest<ShardedStore>({
     stop(cluster, 'g1');
     start(cluster, 'g1');
     await expectDeleted('its restart');
+    await expectDeletedAfterRestart(subject);
   },
 });
 
