@@ -1,4 +1,4 @@
-// The last explainers of four tests. They run after all others, and may replace their finding.
+// The last explainers of five tests. They run after all others, and may replace their finding.
 
 import { type Explainer, explainedTest, type LabTest } from '@netsplit/harness';
 import type { ShardedStore } from '../contract.ts';
@@ -9,13 +9,15 @@ import {
   passedOverRequest,
   sentToAThirdGroup,
 } from './causes/lost-track.ts';
+import { heldUpWrite, leftBehindShard, unreadChange } from './causes/too-early.ts';
 import * as first from './first-reports.ts';
 import * as long from './several-parts/long-scenes.ts';
 
 const EXPLAINERS: Readonly<Record<string, readonly Explainer<ShardedStore>[]>> = {
-  A10: [passedOverRequest],
+  A10: [passedOverRequest, unreadChange],
   C1: [idleAfterRefusal],
-  C5: [sentToAThirdGroup, deafAfterLeaving],
+  C5: [sentToAThirdGroup, deafAfterLeaving, leftBehindShard],
+  D1: [heldUpWrite],
   D3: [noLongerSent],
 };
 

@@ -82,6 +82,21 @@ const EARLIER_COMMANDS = 12;
 const WHOLE_NAMES =
   "Keep the answers of each client under its whole name. 'c11' begins with 'c1', and without a separator, command 11 of c1 and command 1 of c11 are both 'c111'.";
 
+/** No names are alike here, so a failure of the next scene is about the names. */
+async function expectOnceAfterOtherPut(subject: Subject<ShardedStore>): Promise<void> {
+  const cluster = await storeWithShard(subject, ['g1'], 2);
+  const write = { kind: 'append', key: KEY, value: '2' } as const;
+  const { asked, hasHappened } = await overwritten(cluster, write, { client: 'c2', other: 'c1' });
+  cluster.heal();
+  const result = await answerTo(cluster, asked);
+  cluster.expect(
+    !hasHappened || result === '12',
+    `c2 appended 2, and the answer was lost. c1 read 12 and put later. Then c2 repeated its append, and answers '${result}'`,
+    asked,
+    'Answer a retry with the stored result. A later write of another client must not remove it, even if that write replaces the value.',
+  );
+}
+
 /** The name of c11 begins with that of c1, and so may the key under which a group stores its answer. */
 async function expectClientsToldApart(subject: Subject<ShardedStore>): Promise<void> {
   const cluster = await storeWithShard(subject, ['g1'], 11);
@@ -115,6 +130,7 @@ export const retryAmongMany = labTest<ShardedStore>({
   guide:
     'Keep the last answer of every client, under its whole name. A client may repeat its command at any later time.',
   run: async (subject) => {
+    await expectOnceAfterOtherPut(subject);
     await expectClientsToldApart(subject);
     const cluster = await storeWithShard(subject, ['g1'], CLIENTS + 1);
     const write = { kind: 'append', key: KEY, value: '2' } as const;
