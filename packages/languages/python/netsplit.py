@@ -516,33 +516,40 @@ def _call_handler(node, name, typescript_name, *args):
         raise TypeError(f"{name} must not use async or yield: to wait, set a timer and return")
 
 
-_FOLDER = os.path.dirname(os.path.abspath(__file__)) + os.sep
+_CONTAINERS = (list, dict, set, collections.deque)
 
 
 @functools.lru_cache(maxsize=None)
 def _class_fields(role):
-    """The lists, dicts, sets and own objects in a class body, which Python shares among all nodes. A name in capitals is a constant."""
+    """The containers in a class body, which Python shares among all nodes. A name in capitals is a constant."""
     members = {name: value for base in reversed(role.__mro__) for name, value in vars(base).items()}
+    # Code may compare such objects with `is`, so they must not be copied.
+    constants = {id(value) for name, value in members.items() if name.isupper()}
+    constants.update(id(value) for module in _own_modules() for value in vars(module).values())
     return {
         name: value
         for name, value in members.items()
         if not name.isupper() and not name.endswith("__")
-        if isinstance(value, (list, dict, set, collections.deque)) or _is_own_data(value)
+        if isinstance(value, _CONTAINERS) or (id(value) not in constants and _is_own_container(value))
     }
 
 
-def _is_own_data(value):
-    """Whether a value is an object of one of the program's classes, and can be copied."""
+def _is_own_container(value):
+    """Whether a value is an object of one of the program's classes, has a container as a field, and can be copied."""
     kind = type(value)
-    file = str(getattr(sys.modules.get(kind.__module__), "__file__", ""))
-    is_own = kind.__module__ == "__main__" or (kind.__module__ != __name__ and file.startswith(_FOLDER))
-    if not is_own or isinstance(value, (type, enum.Enum)) or hasattr(kind, "__get__"):
+    if sys.modules.get(kind.__module__) not in _own_modules() or isinstance(value, (type, enum.Enum)) or hasattr(kind, "__get__"):
         return False
     try:
-        copy.deepcopy(value)
+        return any(isinstance(field, _CONTAINERS) for field in _fields(copy.deepcopy(value)).values())
     except Exception:
         return False
-    return True
+
+
+def _own_modules():
+    """The main module, and those in the folder of this file."""
+    folder = os.path.dirname(os.path.abspath(__file__)) + os.sep
+    own = [one for one in list(sys.modules.values()) if str(getattr(one, "__file__", "")).startswith(folder)]
+    return [sys.modules["__main__"], *own]
 
 
 def _node_functions():
@@ -565,8 +572,7 @@ def _in_handlers(function, replacement):
 def _make_runs_repeat():
     """Replaces those functions, also where a file beside this one has imported them by name."""
     replacements = {id(function): _in_handlers(function, other) for function, other in _node_functions()}
-    own = [one for one in list(sys.modules.values()) if str(getattr(one, "__file__", "")).startswith(_FOLDER)]
-    for module in (random, time, sys.modules["__main__"], *own):
+    for module in (random, time, *_own_modules()):
         for name, value in list(vars(module).items()):
             if id(value) in replacements:
                 setattr(module, name, replacements[id(value)])

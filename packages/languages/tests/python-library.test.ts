@@ -288,8 +288,10 @@ run({"node": Odd})
   });
 });
 
-test.skipIf(!hasPython)('an object of an own class in the class body is a field, too', () => {
-  const program = `
+test.skipIf(!hasPython)(
+  'an own object with a list in the class body is a field, and a constant is not',
+  () => {
+    const program = `
 import enum, logging, sys
 from netsplit import Node, run
 
@@ -300,8 +302,14 @@ class Table:
 class Role(enum.Enum):
     FIRST = 1
 
+IDLE = Table([])
+
 class Odd(Node):
+    BUSY = Table([])
     table = Table([])
+    state = IDLE
+    next_state = BUSY
+    nothing = Table(None)
     printer = Table(sys.stderr)
     role = Role.FIRST
     logger = logging.getLogger()
@@ -311,11 +319,12 @@ class Odd(Node):
 
 run({"node": Odd})
 `;
-  const second = { ...START, node: 2, id: 'n2' };
-  expect(answersOf(program, START, second, { type: 'state', node: 2 }).at(-1)).toEqual({
-    state: { table: expect.objectContaining({ rows: ['n2'] }) },
-  });
-});
+    const second = { ...START, node: 2, id: 'n2' };
+    expect(answersOf(program, START, second, { type: 'state', node: 2 }).at(-1)).toEqual({
+      state: { table: expect.objectContaining({ rows: ['n2'] }) },
+    });
+  },
+);
 
 test.skipIf(!hasPython)('in a handler, the module random draws the numbers of the node', () => {
   const program = (draws: string): string => `
