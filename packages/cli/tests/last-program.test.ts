@@ -78,6 +78,9 @@ describe.runIf(hasPython)('after a test of a folder in Python', () => {
     expect((await typed(lab, 'submit', '.', '--bin', 'mine')).stdout).toContain(
       'node.py:1 may load code from another folder',
     );
+    const ownFolder = 'import os, sys; sys.path.insert(0, os.path.dirname(__file__))';
+    lab.write('mine/node.py', `${ownFolder}\n${SOLUTION}`);
+    expect((await typed(lab, 'submit', '.', '--bin', 'mine')).stdout).not.toContain('may load');
     lab.solve();
     const { exitCode, stdout } = await typed(lab, 'submit', '.');
     expect(exitCode).toBe(0);

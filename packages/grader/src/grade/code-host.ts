@@ -1,12 +1,12 @@
 import { loadSubject, type Subject } from '@netsplit/harness';
 import { type BundledSubject, bundleCode, contractOf } from '@netsplit/harness/host';
-import { completed } from '@netsplit/languages';
+import { completed, ProgramFailed } from '@netsplit/languages';
 import type { Language } from '@netsplit/languages/language';
 import type { Submission } from '../intake/intake.ts';
 import type { JailEnded, JailUnavailable } from '../jail/jail-ended.ts';
 import { JailedSubject, type JailOptions } from '../jail/jailed-subject.ts';
 import type { JailLimits } from '../jail/limits.ts';
-import { buildInJail } from '../jail/program/build.ts';
+import { buildInJail, type BuiltProgram } from '../jail/program/build.ts';
 import { JailedProgram } from '../jail/program/jailed-program.ts';
 import { jailScripts, type JailScripts } from '../jail/scripts.ts';
 import type { Stage } from './stage.ts';
@@ -80,13 +80,28 @@ export async function programHosts(
 ): Promise<OpenHost> {
   const [contract, { warden }] = await Promise.all([contractOf(labDir), jailScripts()]);
   const program = {
-    built: buildInJail(language, await completed(language, labDir, files)),
+    built: await built(language, labDir, files),
     codeHash: hash,
     contract,
     limits,
     wardenScript: warden,
   };
   return async ({ keepsOutput = false } = {}) => new JailedProgram({ ...program, keepsOutput });
+}
+
+async function built(
+  language: Language,
+  labDir: string,
+  files: Submission['files'],
+): Promise<BuiltProgram> {
+  const all = await completed(language, labDir, files);
+  try {
+    return buildInJail(language, all);
+  } catch (error) {
+    const isTwice = error instanceof ProgramFailed && error.message.includes(' redeclared ');
+    if (!isTwice || all === files) throw error;
+    return buildInJail(language, await completed(language, labDir, files, { hasOwnTypes: true }));
+  }
 }
 
 /** Returns a function that gives a host in this process, without a jail. Only for `--unsafe-no-jail`. */

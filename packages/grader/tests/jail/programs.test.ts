@@ -4,6 +4,7 @@ import {
   mkdirSync,
   mkdtempSync,
   readFileSync,
+  renameSync,
   rmSync,
   symlinkSync,
   writeFileSync,
@@ -201,6 +202,12 @@ describe.skipIf(!canGrade('python'))('a program in the jail', () => {
     expect(responses[0]).toBe('contract');
   });
 
+  test('with a package of the name contract keeps it', async () => {
+    const main = readFileSync(join(await responding('own.ONE'), 'node.py'), 'utf8');
+    const files = { 'node.py': `from contract import own\n${main}`, 'contract/own.py': 'ONE = 1' };
+    expect((await grade(folderWith(files))).responses[0]).toBe(1);
+  });
+
   test('is told of a global variable if a failed test runs differently in a new process', async () => {
     const answersOne = (id: string) =>
       labTest({
@@ -266,6 +273,20 @@ test.skipIf(!canGrade('go'))(
       readFileSync(join(folder, path), 'utf8'),
     ]);
     expect(await grade(folderWith(Object.fromEntries(flat)))).toMatchObject({ status: 'passed' });
+  },
+);
+
+test.skipIf(!canGrade('go')).each([
+  ['its library', 'netsplit/netsplit.go', 'netsplit/lib.go', undefined],
+  ['its types, and no go.mod,', 'contract.go', 'types.go', 'go.mod'],
+])(
+  'a program in Go with %s under another name gets no second copy',
+  async (_, was, now, lacking) => {
+    const folder = folderWith({});
+    await writeStarter('go', labDir, folder);
+    renameSync(join(folder, was), join(folder, now));
+    if (lacking !== undefined) rmSync(join(folder, lacking));
+    expect(await grade(folder)).toMatchObject({ status: 'passed' });
   },
 );
 

@@ -14,9 +14,11 @@ export function placeOfFileUse(folder: string): string | undefined {
   return placeOf(FILE_USE[language]);
 }
 
+/** A change of Python's path, unless it adds the file's own folder; or a module of Rust with a path of its own. */
+const OUTSIDE_IMPORT =
+  /\bsys\.path(\.(append|insert|extend)\((?!(0, *)?os\.path\.dirname\((os\.path\.abspath\()?__file__\)+\s*$)|\s*\+?=[^=]|\[.*\]\s*=[^=])|#\[path\b/;
+
 /** The first line that may load code from outside of the folder. A hand-in has only the folder. */
 export function placeOfOutsideImport(folder: string): string | undefined {
-  return searchOwnCode(folder).placeOf(
-    /\bsys\.path\s*(\.\s*(append|insert|extend)\b|\+?=|\[.*\]\s*=)|#\[path\b/,
-  );
+  return searchOwnCode(folder).placeOf(OUTSIDE_IMPORT);
 }
