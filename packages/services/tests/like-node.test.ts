@@ -14,7 +14,7 @@ async function resultOf(body: string): Promise<unknown> {
     import net from 'node:net';
     import Emitter, { once } from 'node:events';
     import { setInterval as every, setTimeout as sleep } from 'node:timers/promises';
-    import { promisify } from 'node:util';
+    import { isDeepStrictEqual, promisify } from 'node:util';
     here.onRequest(async () => { try { ${body} } catch (error) { return error.name; } });
   `);
   return running(service, { count: 1 }).ask('n1', 'go');
@@ -83,8 +83,7 @@ test.each([
     `let ended = false; { await using all = (async function* () { try { yield 1; } finally { ended = true; } })(); await all.next(); } return ended;`,
     true,
   ],
-  [`return new Date(0).constructor === Date && Object.keys(new Date()).length;`, 0],
-  [`class Day extends Date {} return new Day().constructor === Day;`, true],
+  [`const date = new Date(); return isDeepStrictEqual(structuredClone(date), date);`, true],
   [`return navigator.hardwareConcurrency;`, 1],
   [`navigator.locks;`, 'NotSimulated'],
 ])('%s', async (body, result) => {

@@ -13,15 +13,11 @@ export function dateOn(now: () => number): DateConstructor {
   const proxy: DateConstructor = new Proxy(Date, {
     construct(target, args: unknown[], newTarget: unknown) {
       const own = args.length === 0 ? [presentMs()] : args;
-      if (newTarget !== proxy)
-        return Reflect.construct(target, own, newTarget as NewableFunction) as Date;
-      // Deep copies compare a value's constructor with `Date`. The prototype is shared, and names the real one.
-      const constructor = { value: proxy, writable: true, configurable: true };
-      return Object.defineProperty(
-        Reflect.construct(target, own) as Date,
-        'constructor',
-        constructor,
-      );
+      return Reflect.construct(
+        target,
+        own,
+        newTarget === proxy ? target : (newTarget as NewableFunction),
+      ) as Date;
     },
     apply: () => new Date(presentMs()).toString(),
     get: (target, name) => (name === 'now' ? presentMs : (Reflect.get(target, name) as unknown)),
