@@ -545,6 +545,7 @@ test.each([
   ['http_code', '200', '0'],
   ['http_status', '200', ''],
   ['timeout', '0', '1'],
+  ['timeout', '', '1'],
   ['status_code', 'ok', 'timeout'],
   ['succeeded', 'ok', 'fail'],
   ['success', 'ok', 'error'],
@@ -569,6 +570,8 @@ test('an empty status is no failure if only failures, or only reads, have a stat
   expect(lost('a,put,x,1,', 'a,put,y,2,503', 'b,get,x,,')).toBe(false);
   expect(lost('a,put,x,1,', 'b,get,x,,200')).toBe(false);
   expect(lost('a,put,x,1,200', 'a,put,x,2,200', 'b,get,x,2,200', 'b,get,x,1,')).toBe(false);
+  const said = ['a,put,x,1,200,true', 'a,put,x,2,,true', 'b,get,x,1,200,true'];
+  expect(holds(table('client,op,key,value,http_status,success', ...said), 'kv')).toBe(false);
   const missing = ['a,put,x,1,200,', 'b,get,x,1,200,', 'b,get,x,,,not found'];
   expect(holds(table('client,op,key,value,http_status,error', ...missing), 'kv')).toBe(false);
 });

@@ -48,7 +48,7 @@ export function hasTrouble(kind: string, fields: Fields): boolean {
   );
 }
 
-const SUCCESS = /^(ok|success|succeeded)$/i;
+export const SUCCESS = /^(ok|success|succeeded)$/i;
 const FAILURE = /^(failed|timed.?out)$/i;
 export const TIMEOUT = /^timeout$/i;
 export const HTTP_STATUS = /^(http.?(status|code)|status.?code)$/i;

@@ -1,6 +1,6 @@
 // Finds rows whose failure shows only beside the other rows of their file.
 
-import { errorIn, fieldLike, HTTP_STATUS, TIMEOUT } from './answer.ts';
+import { errorIn, fieldLike, HTTP_STATUS, SUCCESS, TIMEOUT } from './answer.ts';
 import { saysKeyIsMissing } from './missing-key.ts';
 import { type Fields, kindIn, returnsValue } from './vocabulary.ts';
 
@@ -13,7 +13,7 @@ export function unansweredAmong(rows: readonly Fields[]): (fields: Fields) => bo
   );
   // Any other number is the limit of the wait.
   const timeouts = new Set(rows.map((fields) => textIn(fields, TIMEOUT)));
-  const isFlag = timeouts.has('0') && timeouts.isSubsetOf(new Set(['', '0', '1']));
+  const isFlag = timeouts.size > 1 && timeouts.isSubsetOf(new Set(['', '0', '1']));
   return (fields) => {
     const kind = kindIn(fields);
     const answer = fields['output'] ?? (returnsValue(kind) ? fields['value'] : undefined);
@@ -21,7 +21,7 @@ export function unansweredAmong(rows: readonly Fields[]): (fields: Fields) => bo
     if ((answer ?? '') !== '' || saysKeyIsMissing(errorIn(fields), fields['key'])) return false;
     return (
       (isFlag && textIn(fields, TIMEOUT) === '1') ||
-      (kindsWithStatus.has(kind) && textIn(fields, HTTP_STATUS) === '')
+      (kindsWithStatus.has(kind) && textIn(fields, HTTP_STATUS) + textIn(fields, SUCCESS) === '')
     );
   };
 }
