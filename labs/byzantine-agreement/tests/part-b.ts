@@ -299,6 +299,7 @@ const TEN_GENERALS: readonly Battle[] = [
       countersigned(written('attack'), ...CHAIN.slice(0, at + 1)),
     ]),
   ),
+  amongTen('g3', [885, 'g4', 'g2', countersigned(written('attack'), ...CHAIN, 'g4')]),
   amongTen('g3', [785, 'g10', 'g2', countersigned(written('attack'), ...CHAIN)]),
   amongTen('g3', [
     885,
@@ -314,6 +315,19 @@ const TEN_GENERALS: readonly Battle[] = [
     advice: WHOLE_NAMES,
   })),
 ];
+
+/** Three traitors make four signatures. Each pair of layers has the same signer once. */
+const REPEATED_SIGNERS = [
+  ['g4', 'g4', 'g5'],
+  ['g4', 'g1', 'g5'],
+  ['g1', 'g4', 'g5'],
+  ['g4', 'g5', 'g1'],
+  ['g4', 'g5', 'g5'],
+  ['g5', 'g4', 'g5'],
+].map((signers): Battle => {
+  const message = countersigned(written('attack'), ...signers);
+  return { ...onlyToG2OfFive(385, message), moves: [[385, message.signer, 'g2', message]] };
+});
 
 const longChains = battleTest('general-signed', {
   id: 'B9',
@@ -331,8 +345,7 @@ const longChains = battleTest('general-signed', {
         moves: [[310, 'g5', 'g2', countersigned(lie, 'g3', 'g4', 'g5')]],
       };
     }),
-    onlyToG2OfFive(385, countersigned(written('attack'), 'g4', 'g4', 'g5')),
-    onlyToG2OfFive(385, countersigned(written('attack'), 'g4', 'g1', 'g5')),
+    ...REPEATED_SIGNERS,
     onlyToG2OfFive(385, countersigned(forged(countersigned(written('attack'), 'g3')), 'g4', 'g5')),
     // A lieutenant may decide at any time of round m + 2.
     ...[395, 415, 435, 455, 485].map((atMs) =>

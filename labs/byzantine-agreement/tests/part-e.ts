@@ -125,6 +125,8 @@ const invalidBlocks = labTest<Mining>({
     await show(subject, PAID, after(null, 2, TO_SELF));
     // The first block of a chain needs its proof, and so does the least work.
     await show(subject, withoutProof(after(null)));
+    // Anybody may write the name of m1 into a block.
+    await show(subject, withoutProof({ ...PAID, miner: 'm1' }));
   },
 });
 

@@ -37,6 +37,7 @@ interface Example {
 }
 
 const STABLE = checkpoints(4, 's1', 's2', 's4');
+const FAR_AHEAD = checkpoints(16, 's1', 's2', 's4');
 const FIRST = proposal(1, A);
 const NOTHING = proposal(1, null, 1);
 const EMPTY = request('');
@@ -139,6 +140,16 @@ const EXAMPLES: readonly Example[] = [
       'the view-changes are valid; in the proof of s1, one state only has its keys in another order',
     advice:
       'Compare states with digestOf, not with JSON.stringify. That holds inside a view-change, too.',
+  },
+  {
+    before: FAR_AHEAD,
+    proofs: [[[certificate(FIRST)]], [[certificate(nth(17))], FAR_AHEAD], [[], STABLE]],
+    minS: 16,
+    carried: [letter(17)],
+    although:
+      'the view-changes are valid; that of s1 only has checkpoint 0, two windows below the stable checkpoint 16 of s3',
+    advice:
+      'Count a view-change however far its checkpoint is below yours or below min-s. Its sender may be a correct replica that was cut off, and the quorum may need it.',
   },
 ];
 

@@ -60,17 +60,26 @@ export const waitingRequests = labTest<Pbft>({
   guide:
     'A request waits until its timestamp is not above its client’s last one. When you execute requests or take the state of a checkpoint, drop all such requests and stop their timer.',
   run: async (subject) => {
-    const begin = newView(
-      1,
-      OTHERS.map((by) => viewChange(by, 1)),
-    );
-    const { cluster } = await new Solo(subject, 's3').gets(A, begin, A);
-    cluster.expect(
-      cluster.sent().some(({ to, message }) => to === 's2' && message.kind === 'request'),
-      's3 has not passed the request of c1 on to s2, although c1 has repeated it in view 1, whose primary is s2',
-      cluster.delivered(({ node }) => node === 's3').at(-1),
-      'Pass a request from its client on to the primary of your present view, also if you know the request. That primary may not have it.',
-    );
+    const relay = await new Solo(subject, 's3').gets(A);
+    for (const view of [1, 3, 4]) {
+      const begin = newView(
+        view,
+        OTHERS.map((by) => viewChange(by, view)),
+      );
+      // Other tests check that a new-view alone lets a replica skip a view.
+      if (view === 3) await relay.gets(...begin.viewChanges);
+      const since = relay.cluster.acts.at(-1)?.event ?? 0;
+      const primary = begin.signer;
+      const { cluster } = await relay.gets(begin, A);
+      cluster.expect(
+        cluster
+          .sent(({ node, to, event }) => node === 's3' && to === primary && event > since)
+          .some(({ message }) => message.kind === 'request'),
+        `s3 has not passed the request of c1 on to ${primary}, although c1 has repeated it in view ${view}, whose primary is ${primary}`,
+        cluster.delivered(({ node }) => node === 's3').at(-1),
+        'Pass a request from its client on to the primary of your present view, also if you know the request. That primary may not have it.',
+      );
+    }
 
     const behind = await new Solo(subject, 's3').gets(A, ...checkpoints(4, ...OTHERS));
     await behind.cluster.runFor(2 * VIEW_TIMEOUT_MS);
