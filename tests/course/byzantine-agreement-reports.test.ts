@@ -736,6 +736,64 @@ const MISTAKES: readonly [name: string, id: string, Edit, sentence: string, advi
     'still has the certificate of view 0',
     'also if the request is the same',
   ],
+  [
+    'the prepares of a certificate may have a later view',
+    'D5',
+    [
+      'proofs.ts',
+      'matches(one, prePrepare)',
+      'matches({ ...one, view: prePrepare.view }, prePrepare)',
+    ],
+    'had to ignore the view-change of s4',
+    'each with the view, the sequence and the digest',
+  ],
+  [
+    'the proof of an earlier checkpoint counts for a later one',
+    'D5',
+    ['proofs.ts', 'one.sequence === sequence))', 'one.sequence <= sequence))'],
+    'had to ignore the view-change of s4',
+    'the `sequence` of the view-change',
+  ],
+  [
+    'only the view-changes with the highest checkpoint count for O',
+    'D5',
+    [
+      'proofs.ts',
+      'latestFirst = viewChanges',
+      'latestFirst = viewChanges.filter((one) => viewChanges.every((it) => it.sequence <= one.sequence))',
+    ],
+    'O lacks a certificate of s1',
+    'also from those with a lower checkpoint',
+  ],
+  [
+    'the prepare of the new primary does not count in a certificate',
+    'D6',
+    [
+      'proofs.ts',
+      'isValidCertificate(one, group),',
+      'isValidCertificate(one, group) && one.prepares.every((it) => it.signer !== primaryOf(viewChange.view, group)),',
+    ],
+    'in place of that of s2',
+    'it was a backup in view 0',
+  ],
+  [
+    'a backup refuses a second number for a request in a later view',
+    'D20',
+    [
+      NORMAL,
+      'this.accepted.has(sequence)',
+      '(this.accepted.has(sequence) || (this.view > 0 && this.accepted.values().some((one) => one.digest === prePrepare.digest)))',
+    ],
+    'number 5, which has the same request',
+    'Only execution skips a repeated request',
+  ],
+  [
+    'a backup passes requests on to the primary of view 1 in all later views',
+    'D29',
+    [NORMAL, 'this.send(this.primary(), request)', "this.send(this.view ? 's2' : 's1', request)"],
+    'in view 3, whose primary is s4',
+    'the primary of your present view',
+  ],
 ];
 
 describe('the reports of lab byzantine-agreement', () => {
@@ -826,6 +884,9 @@ it.each([
   ['D25', 'repeated-reply-resets-timeout', /not when you repeat a reply/],
   ['E3', 'coins-of-own-chain', /two chains spends the coin "gold" once.*its own ancestors only/],
   ['E12', 'own-name-is-known', /names m1 as its miner/],
+  ['B9', 'only-neighbours-compared', /g5 has signed twice/],
+  ['D31', 'distant-view-change-refused', /however far its checkpoint is below yours/],
+  ['E3', 'own-name-needs-no-proof', /without a proof.*names you as its miner/],
   ['C15', 'reply-counts-for-sender', /again from s4.*not for `from`/],
 ])('%s leads to the cause of the mutant %s', async (id, mutant, said) => {
   const labDir = join(import.meta.dirname, '../../labs/byzantine-agreement');

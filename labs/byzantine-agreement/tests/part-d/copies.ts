@@ -52,6 +52,13 @@ export async function expectAnyOrderOfKeys(subject: Subject<Pbft>): Promise<void
     newView(1, [viewChange('s1', 1), viewChange('s2', 1, [], proof), viewChange('s4', 1)]),
     ...[5, 6, 7, 8].flatMap((sequence) => phases(proposal(sequence, B, 1))),
   );
+  if (backup.sent({ kind: 'prepare', sequence: 5 }) !== undefined) {
+    backup.expectSent(
+      { kind: 'prepare', sequence: 6 },
+      'it has a valid pre-prepare. It has voted for number 5, which has the same request',
+      'A faulty primary may give one request two numbers. Vote for both, or the second number stays a gap. Only execution skips a repeated request.',
+    );
+  }
   backup.expectSent(
     { kind: 'checkpoint', sequence: 8 },
     'the new-view proves checkpoint 4, and numbers 5 to 8 have committed',

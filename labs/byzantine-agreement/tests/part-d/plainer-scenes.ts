@@ -5,7 +5,16 @@ import type { Subject } from '@netsplit/harness';
 import type { Pbft } from '../../contract.ts';
 import type { ViewChange } from '../../given.ts';
 import { Solo } from '../replicas.ts';
-import { A, B, certificate, checkpoints, newView, proposal, viewChange } from '../script.ts';
+import {
+  A,
+  B,
+  certificate,
+  checkpoints,
+  newView,
+  prepares,
+  proposal,
+  viewChange,
+} from '../script.ts';
 
 type Step = readonly [ViewChange, part: string, advice: string];
 
@@ -62,5 +71,19 @@ export async function findRefusedNewView(subject: Subject<Pbft>): Promise<void> 
     vote,
     'it has a valid new-view and a pre-prepare. It does enter the view if the view-changes of s1 and s2 come first',
     'Enter a later view also if you have not asked for it. A new-view may overtake all its view-changes, and proves itself.',
+  );
+
+  // s3 gets the pre-prepare first, so that its own prepare may stand in the certificate.
+  const first = proposal(1, A);
+  const getsPrepareOf = (backup: string) => {
+    const proof = { prePrepare: first, prepares: prepares(first, backup, 's4') };
+    const begin = newView(1, [...two, viewChange('s4', 1, [proof])], [proposal(1, A, 1)]);
+    return new Solo(subject, 's3').gets(first, begin);
+  };
+  if ((await getsPrepareOf('s3')).sent(vote) === undefined) return;
+  (await getsPrepareOf('s2')).expectSent(
+    vote,
+    'it has a valid new-view. It does enter the view if the certificate of view 0 has its own prepare in place of that of s2',
+    'Judge a certificate by the primary of its own view. s2 is the primary of view 1, but it was a backup in view 0, so its prepare counts. A certificate need not have your own prepare.',
   );
 }

@@ -3,6 +3,7 @@
 import { explainedTest, type LabTest, labTest } from '@netsplit/harness';
 import type { Pbft } from '../../contract.ts';
 import { emptyService, VIEW_TIMEOUT_MS, type ViewChange } from '../../given.ts';
+import { falseNewView } from '../causes/false-new-view.ts';
 import { olderCertificate } from '../causes/older-certificate.ts';
 import { VIEW_CHANGES } from '../readings.ts';
 import { Solo } from '../replicas.ts';
@@ -316,7 +317,7 @@ const acrossViews = labTest<Pbft>({
 
 export const partDViews: readonly LabTest[] = [
   leavingAView,
-  newPrimary,
+  explainedTest(newPrimary, falseNewView),
   distrustfulBackup,
   explainedTest(acrossViews, olderCertificate),
 ];
