@@ -154,6 +154,15 @@ test.each<[string, () => unknown]>([
         invariants: [invariant('as expected', () => (expected) => expected === undefined)],
       }),
   ],
+  ['"so far" is ignored', () => failureOf({ invariants: [invariant('so far', () => () => true)] })],
+  [
+    'the result of the test "in a lab" is ignored',
+    () =>
+      labTest({ title: 'in a lab', run: async () => true }).run(
+        { ...subjectOf({ store: Store }), lab: 'leases' },
+        { seed: 1, runs: 1 },
+      ),
+  ],
   ['no "workload"', () => sceneWith({ workload: undefined })],
   [
     'the same mark',

@@ -73,7 +73,7 @@ export function invariantObserver<P extends Protocol>(
       atOnce('an invariant', returned);
       const finding = sureFinding(returned);
       if (finding !== undefined) return report(`the invariant returned ${finding}`);
-      const isAnswer = returned === false || typeof returned === 'string';
+      const isAnswer = typeof returned === 'boolean' || typeof returned === 'string';
       if (isLikeFinding(returned) || (isAnswer && (isPredicate ??= cannotComplain(watch))))
         warnOnce(`the result of the invariant "${rule}" is ignored: call report(sentence) to fail`);
     } catch (error) {

@@ -83,7 +83,12 @@ export class TestExecution {
     this.#attempts += 1;
     this.#callLog = new CallLog();
     try {
-      await (this.#subject.lab === NO_LAB ? this.#withAssertions(run) : run());
+      const returned = await (this.#subject.lab === NO_LAB ? this.#withAssertions(run) : run());
+      // True counts too: the reference seldom makes a test return false.
+      if (typeof returned === 'boolean')
+        warnOnce(
+          `the result of the test "${this.#test.title}" is ignored: call cluster.expect() to fail`,
+        );
       warnOfBrokenRules(this.#test.title, this.#open);
       this.#close('the test passed');
     } catch (thrown) {
