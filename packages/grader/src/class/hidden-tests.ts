@@ -65,10 +65,13 @@ async function bundle(folder: string, base?: string): Promise<string> {
   }
 }
 
-/** Loads such a module, with the packages of the course that has the lab. */
+/** Loads such a module, with the packages of the course that has the lab, or else of the grader's course. */
 export async function loadHidden(code: string, labDir: string): Promise<readonly LabTest[]> {
   // Node.js finds packages from a module's folder, so the module is written there for a moment, for this user only.
-  const folder = join(packagesAbove(labDir), '.cache', 'netsplit');
+  const packages = packagesAbove(labDir) ?? packagesAbove(import.meta.dirname);
+  if (packages === undefined)
+    throw new HiddenTestsUnusable(`${labDir} is not within a course that is installed.`);
+  const folder = join(packages, '.cache', 'netsplit');
   mkdirSync(folder, { recursive: true });
   const hash = createHash('sha256').update(code).digest('hex').slice(0, 16);
   const file = join(folder, `hidden-${hash}-${process.pid}.mjs`);
@@ -85,12 +88,10 @@ export async function loadHidden(code: string, labDir: string): Promise<readonly
   }
 }
 
-function packagesAbove(folder: string): string {
+function packagesAbove(folder: string): string | undefined {
   for (let at = folder; ; at = dirname(at)) {
     const packages = join(at, 'node_modules');
     if (existsSync(join(packages, '@netsplit', 'harness'))) return packages;
-    if (dirname(at) === at) {
-      throw new HiddenTestsUnusable(`${folder} is not within a course that is installed.`);
-    }
+    if (dirname(at) === at) return undefined;
   }
 }

@@ -41,6 +41,7 @@ export function followUps(book: Book): readonly FollowUp[] {
     const noRow = without.get(student);
     const reasons = [
       reasonOf(grade, book),
+      brokenHiddenTests(grade),
       afterTheLastDay(grade),
       passedOver(grade),
       lackOfTime(grade),
@@ -88,6 +89,16 @@ function reasonOf(grade: StudentGrade, { rubric }: Pick<Gradebook, 'rubric'>): s
     ? `all say "${first?.message}"`
     : 'this may be the starter, or the wrong folder';
   return `no test passes: ${cause} (${score}${better})`;
+}
+
+/** A hidden test has met only the reference. It may throw on right code that acts differently, and no student could notice. */
+function brokenHiddenTests({ tests }: StudentGrade): string | undefined {
+  const ids = tests
+    .filter(({ test, isVoided }) => test.isHidden && !isVoided)
+    .filter(({ verdict }) => verdict?.status === 'failed' && verdict.why === 'test-error')
+    .map(({ test }) => test.id);
+  if (ids.length === 0) return undefined;
+  return `the hidden test ${ids.join(', ')} threw an error with this code, and counts as failed. If the test is wrong, void it`;
 }
 
 /** The student may believe that their latest code counts. */

@@ -44,6 +44,14 @@ test('follow-up.csv suspects the starter unless all tests fail by one error', ()
   expect(whyIfAllFail('threw', (id) => `${id} failed.`)).toContain('this may be the starter');
 });
 
+test('follow-up.csv names a hidden test that threw an error, until it is void', () => {
+  const threw = verdicts('hash-of-ada', ['A1', 'C1'], { why: 'test-error' });
+  const graded = { handIns: [handIn('ada')], verdicts: threw };
+  expect(followUps(book(graded))[0]?.why).toMatch(/^the hidden test C1 threw an error/);
+  const decisions = [decision(1, { kind: 'void', test: 'C1' })];
+  expect(followUps(book({ ...graded, decisions }))).toEqual([]);
+});
+
 test('follow-up.csv names a first hand-in that an override of the score hides', () => {
   const decisions = [decision(1, { kind: 'override', student: 'ada', data: { points: 0 } })];
   const made = book({ handIns: [handIn('ada')], verdicts: verdicts('hash-of-ada'), decisions });

@@ -21,6 +21,7 @@ import {
   failedBySolution,
   report,
   warnOf,
+  warnOfMissingAwait,
   warnOfOtherRound,
 } from './class-messages.ts';
 import { openClassAt, placeOf, untilStopped, warnOfSuccessor } from './chosen-class.ts';
@@ -76,6 +77,7 @@ export async function gradeTheClass(
     );
   }
   const wanted = await roundOptions(lab, options, seeds, context);
+  if (wanted.hidden !== undefined) warnOfMissingAwait(wanted.hidden, context);
   if (options.dryRun === true) return dryRun(paths, lab, wanted, options, context);
 
   const place = placeOf(options, desk.cwd);

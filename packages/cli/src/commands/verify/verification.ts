@@ -7,7 +7,7 @@ import { fromSent } from '../../threads/sent-result.ts';
 import { type SharedWork, shareOut } from '../../threads/share-out.ts';
 import type { VerifyData } from '../../threads/verify-step.ts';
 import { disagreements } from './agreement.ts';
-import { expectAwaits } from './missing-await.ts';
+import { expectAwaits } from '../../workspace/missing-await.ts';
 import { mutantsToRun, type Sample, sampleOfTests } from './sample.ts';
 import { changedSinceSurvivors } from './survivors.ts';
 import {

@@ -1,27 +1,32 @@
 // In this process, a run is over before its promise settles, so a test without its `await` may pass. In the jail it cannot be graded.
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Lab } from '@netsplit/course';
-import { InputError } from '../../errors.ts';
+import { InputError } from '../errors.ts';
 
 const RUNS = ['runFor', 'runUntil'];
 
 /** A call that begins a statement. */
 const STATEMENT = /(?<=[;{}]\s+)(?:void )?(\w+\.)?(\w+)\(/g;
 
-/**
- * Reads the text of a lab's tests, so it misses a promise that is kept in a variable.
- *
- * @throws {InputError} for a statement that begins a run, or calls an async function of the tests, and does not wait
- */
+const PUT_AWAIT =
+  'Put await before the call. Without it, the test may pass here, and cannot be graded.';
+
+/** @throws {InputError} if a test of the lab lacks an `await` */
 export function expectAwaits({ name, dir }: Lab): void {
-  const files = readdirSync(join(dir, 'tests'), { recursive: true, encoding: 'utf8' })
-    .filter((file) => file.endsWith('.ts') && !file.endsWith('.test.ts'))
-    .map((file) => ({
-      file,
-      text: withoutComments(readFileSync(join(dir, 'tests', file), 'utf8')),
-    }));
+  const lack = missingAwait(join(dir, 'tests'));
+  if (lack !== undefined) throw new InputError(`${name}: tests/${lack}`, PUT_AWAIT);
+}
+
+/**
+ * Names the first statement in a folder that begins a run, or calls an async function of the tests, and does not wait. It reads the
+ * text of the files, so it misses a promise that is kept in a variable.
+ */
+export function missingAwait(folder: string): string | undefined {
+  const files = globSync('**/*.ts', { cwd: folder, exclude: ['**/node_modules', '**/*.test.ts'] })
+    .toSorted()
+    .map((file) => ({ file, text: withoutComments(readFileSync(join(folder, file), 'utf8')) }));
   const all = files.map(({ text }) => text).join('\n');
   const namesOf = (pattern: RegExp) => new Set([...all.matchAll(pattern)].map(([, one]) => one));
   const waiting = namesOf(/\basync function (\w+)/g);
@@ -32,12 +37,10 @@ export function expectAwaits({ name, dir }: Lab): void {
         owner === undefined ? waiting.has(called) && !others.has(called) : RUNS.includes(called);
       if (!isAsync || !endsAStatement(text, index)) continue;
       const line = text.slice(0, index).split('\n').length;
-      throw new InputError(
-        `${name}: tests/${file.replaceAll('\\', '/')}:${line} does not wait for ${called}.`,
-        'Put await before the call. Without it, the test may pass here, and cannot be graded.',
-      );
+      return `${file.replaceAll('\\', '/')}:${line} does not wait for ${called}.`;
     }
   }
+  return undefined;
 }
 
 /** Keeps the lines, so that their numbers stay. */

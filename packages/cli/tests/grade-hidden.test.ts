@@ -1,0 +1,34 @@
+// Hidden tests of an instructor's own lab.
+import { cpSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { LoneLab } from './lone-lab.ts';
+
+function withHidden(steps: string) {
+  const lab = new LoneLab();
+  cpSync(join(lab.dir, 'solution'), join(lab.dir, 'class/ada'), { recursive: true });
+  lab.write(
+    'mine/index.ts',
+    `import { labTest } from '@netsplit/harness';
+export const tests = [labTest({ id: 'H1', title: 'a secret', run: async (subject) => {
+  const cluster = subject.cluster({ nodes: { c1: 'client', s1: 'server' } });
+  ${steps}
+} })];
+`,
+  );
+  const words = 'grade class --lab . --hidden mine --out out --dry-run'.split(' ');
+  return { lab, dryRun: () => lab.netsplit(words) };
+}
+
+test('a lab that is not installed takes hidden tests', async () => {
+  const { lab, dryRun } = withHidden('await cluster.runFor(10);');
+  lab.remove('node_modules');
+  const { stdout, stderr, exitCode } = await dryRun();
+  expect({ stderr, exitCode }).toEqual({ stderr: '', exitCode: 0 });
+  expect(stdout).toContain('Tests: 3');
+});
+
+test('a hidden test without its await gets a warning before the grading', async () => {
+  const { stderr } = await withHidden('cluster.runFor(10);').dryRun();
+  expect(stderr).toMatch(/index\.ts:4 does not wait for runFor/);
+});
