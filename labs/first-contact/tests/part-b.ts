@@ -42,7 +42,7 @@ import { expectClientsKeptApart, expectEightBelowFifteen } from './part-b/forget
 import { expectIdleClientKnown } from './part-b/idle-client.ts';
 import { anAnswerIsKeptWhileItMayBeNeeded } from './part-b/needed-answers.ts';
 import { expectNumberNeverLowered } from './part-b/old-confirmation.ts';
-import { expectNoPageFor } from './part-b/pages.ts';
+import { expectNoPageFor, expectOnePageForAnyLine } from './part-b/pages.ts';
 import {
   allIsForgottenInTheEnd,
   eachRequestTakesEffectOnce,
@@ -76,6 +76,7 @@ const aRetryDoesNotPrintTwice = labTest<FirstContact>({
     await expectEmptyLineOnce(subject);
     await expectNoPageFor(subject, { kind: 'echo', text: 'hello' });
     await expectAnyLine(subject);
+    await expectOnePageForAnyLine(subject);
   },
 });
 

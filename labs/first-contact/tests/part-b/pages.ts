@@ -23,6 +23,32 @@ export async function expectNoPageFor(
   );
 }
 
+/** Lines that a server may treat in a special way, and their names in a sentence. */
+const UNUSUAL_LINES = [
+  ['', 'an empty line'],
+  [' ', 'a line of one space'],
+  ['a long line'.padEnd(300, '.'), 'a line of 300 characters'],
+] as const;
+
+/** Fails a server that gives a line no page of its own, or several pages, because of its text. */
+export async function expectOnePageForAnyLine(subject: Subject<FirstContact>): Promise<void> {
+  for (const [line, name] of UNUSUAL_LINES) {
+    const cluster = exchange(subject);
+    const before = await ask(cluster, 'c1', { kind: 'print', line: 'before' });
+    const unusual = await ask(cluster, 'c1', { kind: 'print', line });
+    const after = await ask(cluster, 'c1', { kind: 'print', line: 'after' });
+    const first = pageOf(before) ?? 0;
+    const wrong = [unusual, after].find((one, at) => pageOf(one) !== first + at + 1);
+    cluster.expect(
+      wrong === undefined,
+      `a line was answered ${shown(before)}, then ${name} ${shown(unusual)}, and the next line ${shown(after)}`,
+      wrong,
+      "Each line takes exactly one page, whatever its text. Add 1 to the page number without a condition: a check like `if (line)` takes '' for a missing value.",
+    );
+    expectPrintedOnce(cluster, before, unusual, after);
+  }
+}
+
 /** Fails a server that keeps its page number among the counters of its clients. */
 export async function expectPagesAreNoCounter(subject: Subject<FirstContact>): Promise<void> {
   const cluster = exchange(subject);
