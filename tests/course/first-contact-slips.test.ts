@@ -147,6 +147,56 @@ test.each<[string, string, RegExp, ...Change[]]>([
     /r2 is due, and s1 has not performed it.*puts 10 before 2/,
     [DUE, `[...session.early.keys()].sort()[0] === number ? ${DUE.slice(0, -1)} : undefined;`],
   ],
+  [
+    'A4',
+    'a list of waiting requests that takes each copy',
+    /holds the text of r\d+ \d+ times.*only if that number is not there yet/,
+    ['early: new Map()', 'early: []'],
+    [
+      'session.early.set(ask.number, ask.request);',
+      'session.early.push(ask); session.early.sort((a, b) => a.number - b.number);',
+    ],
+    [DUE, 'session.early[0]?.number === number ? session.early[0].request : undefined;'],
+    ['session.early.delete(number);', 'session.early.shift();'],
+  ],
+  [
+    'A4',
+    'a retry with a smaller number',
+    /with number \d+ at #\d+, and with number \d+ at #\d+.*A retry keeps the number/,
+    [RETRY, `this.retried = Number(timer[0]); ${RETRY} this.retried = null;`],
+    ["kind: 'ask', number,", "kind: 'ask', number: this.retried ?? number,"],
+  ],
+  [
+    'A4',
+    'a reply without an answer to an old copy',
+    /deleted an answer.*return without a reply/,
+    ['if (response === undefined) return;', ''],
+  ],
+  [
+    'A5',
+    'Math.max as the limit of a pause',
+    /Math\.min\(1000, pause\)/,
+    pausing('40 * 2 ** tries'),
+    ['Math.min(1000,', 'Math.max(1000,'],
+  ],
+  [
+    'B7',
+    'undefined in place of a deletion',
+    /stores undefined under a number/,
+    ['session.answers.delete(number);', 'session.answers.set(number, undefined);'],
+  ],
+  [
+    'C8',
+    'no output when no answer is left',
+    /also if no answer is left/,
+    ["this.output('remembers',", "if (answers) this.output('remembers',"],
+  ],
+  [
+    'B1',
+    'a blank line that shares its page',
+    /a line of one space.*Each line takes exactly one page/,
+    ['this.pages += 1;', "if (request.line !== ' ') this.pages += 1;"],
+  ],
 ])(
   '%s names %s',
   async (id, _mistake, words, ...changes) => {

@@ -10,6 +10,7 @@ import { namedTimerSendsNothing } from './causes/idle-timers.ts';
 import { LONGEST_PAUSE_MS, longFirstTimer } from './causes/long-timer.ts';
 import { adviceOnSilentServer, whyLate, whyStarved, whyUnanswered } from './causes/missing-step.ts';
 import { retryHasItsNumberAsText } from './causes/number-as-text.ts';
+import { copyAfterADeletion } from './causes/old-copies.ts';
 import { clientGotARequest } from './causes/receivers.ts';
 import { replyHasAnotherNumber, retryIsANewRequest, timerFindsNothing } from './causes/retries.ts';
 import { answered, ask, exchange, type Exchange, silence, slowness } from './exchange.ts';
@@ -280,6 +281,7 @@ export const partA: readonly LabTest[] = [
     retryIsANewRequest,
     smallestOfNone,
     clientGotARequest,
+    copyAfterADeletion,
   ),
   ...explainedStops([aPartitionOnlyDelays], eachTimerRepeatsAll, retriesAtOnce, pauseOverflows),
   everyRequestIsAnswered,

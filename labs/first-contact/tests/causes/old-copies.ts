@@ -1,4 +1,4 @@
-// Part B. Explains a failure by a copy that came after its client had had the answer.
+// Parts A and B. Explains a failure by a copy that came after its client had had the answer.
 
 import type { Explainer, StopExplainer } from '@netsplit/harness';
 import type { FirstContact } from '../../contract.ts';
@@ -40,5 +40,20 @@ export const oldCopyHasNoAnswer: StopExplainer<FirstContact> = (cluster, violati
     at,
     advice:
       'The server has deleted the answer to an old copy, and nobody waits for it. If it finds no answer for an old number, let it return without a reply.',
+  };
+};
+
+/** Finds a server that misses a value after it has deleted answers. The run does not tell which message failed, so the advice names a condition. */
+export const copyAfterADeletion: StopExplainer<FirstContact> = (cluster, violation) => {
+  if (violation.kind !== 'code' || violation.node !== SERVER) return undefined;
+  if (violation.handler !== 'onMessage' || !violation.sentence.includes('undefined'))
+    return undefined;
+  const at = deletionsOf(cluster).at(-1);
+  if (at === undefined) return undefined;
+  return {
+    sentence: `${SERVER} deleted an answer, and a copy of a request may come after its answer is deleted`,
+    at,
+    advice:
+      'If the last message is such a copy, its client has the answer already. When the server finds no answer for an old number, let it return without a reply.',
   };
 };

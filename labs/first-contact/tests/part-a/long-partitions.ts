@@ -54,7 +54,7 @@ export const aPartitionOnlyDelays = labTest<FirstContact>({
         'pauses too long to notice soon that the network has healed',
       (hasTimer ? undefined : lastFired) ?? copies.at(-1),
       hasTimer
-        ? `Only an answer ends the retries. ${WAIT_LESS}`
+        ? `Only an answer ends the retries. ${WAIT_LESS} If the pause grows, limit it with Math.min(1000, pause), not with Math.max.`
         : 'Only an answer ends the retries, but c1 has no timer now. A timer fires once: set it again with each attempt, however many there were.',
     );
     expectShortPauses(cluster);

@@ -36,6 +36,6 @@ export async function expectCountWhileARequestWaits(subject: Subject<FirstContac
     `a request came before its turn, and ${SERVER} deleted answers: its fields shrank from ${withAll} to ${left} characters. ` +
       `Its last output('remembers', { answers }) still says ${told}`,
     cluster.delivered(({ node }) => node === SERVER).at(-1),
-    "A request that has to wait may confirm earlier answers. Say output('remembers', { answers }) after the server deletes them, before it returns.",
+    "A request that has to wait may confirm earlier answers. Say output('remembers', { answers }) after the server deletes them, before it returns. Say it also if no answer is left: a check like `if (answers)` skips the 0.",
   );
 }
