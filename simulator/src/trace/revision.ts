@@ -9,5 +9,6 @@
  * 5. A timer with a positive delay waits at least a microsecond. Before, a delay below half of one was rounded to 0.
  * 6. A service goes on after an error that its listener on `process` takes, callbacks run between two chunks of its data, and a signal closes its server. Runs of labs are unchanged.
  * 7. In a service, `fetch` has its default time-outs, and `AsyncLocalStorage` and a lookup of `localhost` work. Runs of labs are unchanged.
+ * 8. In a service, four things fail as in Node.js: a body of DELETE or GET without a length, an unknown method such as `patch`, a `transfer-encoding` in `fetch`, and a connection beyond `maxConnections`. An unread body throws the reason of its abort. Runs of labs are unchanged.
  */
-export const SIMULATOR_REVISION = 7;
+export const SIMULATOR_REVISION = 8;
