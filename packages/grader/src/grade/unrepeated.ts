@@ -6,6 +6,8 @@ import { type RunSettings, type SeedRun, TestRunner } from './test-runner.ts';
 
 /** Examples are quick, but each one starts new processes. */
 const MOST_TRIED = 5;
+/** No further example begins after so much processor time, which the submission's budget does not cover. */
+const MOST_CPU_MS = 30_000;
 
 export const UNREPEATED =
   'In a new process, the same test ran differently. So the program depends on something besides its nodes’ fields and messages, such as a global variable.';
@@ -25,11 +27,14 @@ export async function findUnrepeated(
     return test.kind === 'example' && run !== undefined && isJudged ? [{ test, run }] : [];
   });
   const found = new Set<string>();
+  let spentMs = 0;
   for (const { test, run } of failures.slice(0, MOST_TRIED)) {
+    if (spentMs >= MOST_CPU_MS) break;
     const runner = new TestRunner(open, settings);
     try {
       const [results] = await runner.runAll([test], [run.verdict.seed]);
-      const { verdict, explanation } = results?.get(test.id) ?? run;
+      const { verdict, explanation, cpuMs } = results?.get(test.id) ?? run;
+      spentMs += cpuMs;
       // A process that was stopped says nothing about the run.
       if (verdict.status !== 'passed' && explanation?.why !== run.explanation?.why) break;
       if (verdict.fingerprint !== run.verdict.fingerprint) found.add(test.id);
