@@ -1,7 +1,7 @@
 import { warnOnce } from '@netsplit/simulator/parts';
 import type { Model } from './model.ts';
 import { ModelError } from './own-model.ts';
-import { isSame, textOf } from './value.ts';
+import { textOf } from './value.ts';
 
 /**
  * Takes a step of a model.
@@ -10,7 +10,12 @@ import { isSame, textOf } from './value.ts';
  */
 export function nextState(model: Model, state: unknown, input: unknown, output: unknown): unknown {
   const next = model.step(state, input, output);
-  if (next === null && state !== null) warnOfNull(model, state, input, output);
+  // An operation that empties an object does so with an unknown output, too. Otherwise null is meant as a refusal.
+  if (next === null && state !== null && (model.step(state, input, undefined) ?? null) !== null) {
+    warnOnce(
+      `step of the model ${model.name} returned null, which counts as a state. To refuse an output, return undefined: otherwise any history passes`,
+    );
+  }
   const answer: unknown = Array.isArray(next) && next.length === 2 ? next[0] : next;
   if (typeof answer !== 'boolean') return next;
   // An object may well hold booleans: from the start, from an operation, or in the place of nothing.
@@ -19,14 +24,5 @@ export function nextState(model: Model, state: unknown, input: unknown, output: 
   if (answer === output || (next === true && initial === null)) return next;
   throw new ModelError(
     `step(${textOf(state)}, ${textOf(input)}, ${textOf(output)}) returned ${textOf(next)}: return the next state, or undefined if that output is not possible. If this is a state, put it into an object`,
-  );
-}
-
-/** An operation may empty an object. But if it returned another value than the object held, null is probably meant as a refusal. */
-function warnOfNull(model: Model, state: unknown, input: unknown, output: unknown): void {
-  if ((output ?? null) === null || typeof output === 'boolean' || isSame(output, state)) return;
-  if (textOf(input).includes('null')) return;
-  warnOnce(
-    `step of the model ${model.name} returned null, which counts as a state. To refuse an output, return undefined: otherwise any history passes`,
   );
 }

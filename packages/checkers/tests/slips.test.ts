@@ -227,8 +227,14 @@ test('a model that refuses with null gets a warning, because null is a state', (
   const warn = vi.spyOn(console, 'warn').mockImplementation(() => undefined);
   onTestFinished(() => warn.mockRestore());
   const step = (state: unknown, input: { value?: number }, output: unknown) =>
-    'value' in input ? input.value : output === state ? state : null;
+    'value' in input ? input.value : output === undefined || output === state ? state : null;
   verdictOf(stale(null, { output: null }), own(5, step));
+  const [acquire, release] = stale().map((operation, at) => ({
+    ...operation,
+    input: { kind: at === 0 ? 'acquire' : 'release', owner: 'a' },
+    output: 'ok',
+  }));
+  verdictOf([acquire, release] as History, lock());
   expect(warn).not.toHaveBeenCalled();
   verdictOf(stale(), own(5, step));
   expect(warn).toHaveBeenCalledWith(
