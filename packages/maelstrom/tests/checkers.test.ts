@@ -144,6 +144,14 @@ describe('counters', () => {
   ]);
   const open = [add(1), timeout(add(-4)), timeout(add(2))];
   cases('pn-counter', [
+    [
+      'nodes that differ are not blamed on a refused addition',
+      /^invalid (?!.*definite error)/,
+      add(2),
+      error(11, add(-2)),
+      final(read(2)),
+      final(read(0)),
+    ],
     ...[-3, -1, 1, 3].map((sum): Case => [
       `the possible sum ${sum}`,
       VALID,

@@ -26,13 +26,20 @@ export function counter(leastDelta: number): Workload {
     finish: (ask) => ask({ type: 'read' }),
     check(history) {
       const finding = checkSums(history);
-      if (finding === undefined || checkSums(withRefusalsOpen(history)) !== undefined)
-        return finding;
+      if (finding === undefined || !fitsRefusedAdditions(history)) return finding;
       const { lack: _, ...own } = finding;
       const advice = `All reads are right if some additions took effect although they got a definite error. ${INDEFINITE_ERRORS}`;
       return { ...own, advice };
     },
   };
+}
+
+/** Many refused additions can make up any sum. They do not explain nodes that differ in the end. */
+function fitsRefusedAdditions(history: readonly Call[]): boolean {
+  const finals = succeeded(history, 'read').filter(({ isFinal }) => isFinal);
+  return (
+    new Set(finals.map(valueOf)).size <= 1 && checkSums(withRefusalsOpen(history)) === undefined
+  );
 }
 
 function checkSums(history: readonly Call[]): Finding | undefined {
