@@ -41,7 +41,7 @@ export function followUps(book: Book): readonly FollowUp[] {
     const noRow = without.get(student);
     const reasons = [
       reasonOf(grade, book),
-      brokenHiddenTests(grade),
+      hasScoreSet(student, book) ? undefined : brokenHiddenTests(grade),
       afterTheLastDay(grade),
       passedOver(grade),
       lackOfTime(grade),
@@ -94,7 +94,7 @@ function reasonOf(grade: StudentGrade, { rubric }: Pick<Gradebook, 'rubric'>): s
 /** A hidden test has met only the reference. It may throw on right code that acts differently, and no student could notice. */
 function brokenHiddenTests({ tests }: StudentGrade): string | undefined {
   const ids = tests
-    .filter(({ test, isVoided }) => test.isHidden && !isVoided)
+    .filter(({ test, because }) => test.isHidden && because === undefined)
     .filter(({ verdict }) => verdict?.status === 'failed' && verdict.why === 'test-error')
     .map(({ test }) => test.id);
   if (ids.length === 0) return undefined;

@@ -106,11 +106,11 @@ function feedbackOf(grade: StudentGrade): string {
     .map((line) => line.trim());
   // The steps already say why a hand-in could not be read. An excerpt of code would lose its alignment in HTML.
   const unloaded =
-    grade.attempt?.handIn.problem === undefined ? [whyUnrunInOneLine(grade) ?? []].flat() : [];
+    grade.attempt?.handIn.problem === undefined ? whyUnrunInOneLine(grade) : undefined;
   return [
     `${pointsText(grade.points)} of ${pointsText(grade.worth)} points`,
     ...grade.comments.map((comment) => commentsText({ ...grade, comments: [comment] })),
-    ...unloaded,
+    ...(unloaded === undefined ? [] : [unloaded]),
     ...steps,
   ]
     .join('\n')

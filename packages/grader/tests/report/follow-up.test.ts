@@ -44,12 +44,16 @@ test('follow-up.csv suspects the starter unless all tests fail by one error', ()
   expect(whyIfAllFail('threw', (id) => `${id} failed.`)).toContain('this may be the starter');
 });
 
-test('follow-up.csv names a hidden test that threw an error, until it is void', () => {
+test('follow-up.csv names a hidden test that threw an error, until the staff have decided', () => {
   const threw = verdicts('hash-of-ada', ['A1', 'C1'], { why: 'test-error' });
   const graded = { handIns: [handIn('ada')], verdicts: threw };
   expect(followUps(book(graded))[0]?.why).toMatch(/^the hidden test C1 threw an error/);
-  const decisions = [decision(1, { kind: 'void', test: 'C1' })];
-  expect(followUps(book({ ...graded, decisions }))).toEqual([]);
+  for (const made of [
+    { kind: 'void', test: 'C1' },
+    { kind: 'override', student: 'ada', test: 'C1', data: { points: 1 } },
+    { kind: 'override', student: 'ada', data: { points: 6 } },
+  ] as const)
+    expect(followUps(book({ ...graded, decisions: [decision(1, made)] }))).toEqual([]);
 });
 
 test('follow-up.csv names a first hand-in that an override of the score hides', () => {
