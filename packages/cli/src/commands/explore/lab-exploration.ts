@@ -110,9 +110,9 @@ export async function keepTraces(
   const kept = new Map<string, KeptTrace>();
   const broken = properties.filter(({ verdict }) => verdict === 'violated');
   // The reference must not replace the trace of a student's mistake.
-  const whose = subject.name === 'solution' ? '-solution' : '';
+  const suffix = subject.name === 'solution' ? '-solution' : '';
   for (const [at, property] of broken.entries()) {
-    const name = `${lab.name}-${test.id}${whose}${at === 0 ? '' : `-${at + 1}`}.trace.ndjson`;
+    const name = `${lab.name}-${test.id}${suffix}${at === 0 ? '' : `-${at + 1}`}.trace.ndjson`;
     const text = await recordBroken(test, subject, cluster, property);
     kept.set(property.name, await keepTrace(join(folder, name), text, desk, lab));
   }
