@@ -29,6 +29,8 @@ test('a lab that is not installed takes hidden tests', async () => {
 });
 
 test('a hidden test without its await gets a warning before the grading', async () => {
-  const { stderr } = await withHidden('cluster.runFor(10);').dryRun();
-  expect(stderr).toMatch(/index\.ts:4 does not wait for runFor/);
+  const { lab, dryRun } = withHidden('cluster.runFor(10);');
+  const one = 'grade --one class/ada --lab . --hidden mine --unsafe-no-jail'.split(' ');
+  for (const { stderr } of [await dryRun(), await lab.netsplit(one)])
+    expect(stderr).toMatch(/index\.ts:4 does not wait for runFor/);
 });

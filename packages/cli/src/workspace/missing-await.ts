@@ -4,6 +4,7 @@ import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Lab } from '@netsplit/course';
 import { InputError } from '../errors.ts';
+import type { Terminal } from '../terminal/terminal.ts';
 
 const RUNS = ['runFor', 'runUntil'];
 
@@ -19,11 +20,19 @@ export function expectAwaits({ name, dir }: Lab): void {
   if (lack !== undefined) throw new InputError(`${name}: tests/${lack}`, PUT_AWAIT);
 }
 
+/** Only warns: a folder of hidden tests may hold other scripts. In the jail, the error of such a test names no test. */
+export function warnOfMissingAwait(hidden: string, terminal: Terminal): void {
+  const lack = missingAwait(hidden);
+  if (lack === undefined) return;
+  const warning = `In the hidden tests, ${lack} Put await before the call: without it, the test cannot be graded.`;
+  terminal.aside(terminal.asideColours.yellow(warning));
+}
+
 /**
  * Names the first statement in a folder that begins a run, or calls an async function of the tests, and does not wait. It reads the
  * text of the files, so it misses a promise that is kept in a variable.
  */
-export function missingAwait(folder: string): string | undefined {
+function missingAwait(folder: string): string | undefined {
   const files = globSync('**/*.ts', { cwd: folder, exclude: ['**/node_modules', '**/*.test.ts'] })
     .toSorted()
     .map((file) => ({ file, text: withoutComments(readFileSync(join(folder, file), 'utf8')) }));

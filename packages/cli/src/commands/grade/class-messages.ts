@@ -5,7 +5,6 @@ import type { Context } from '../../command.ts';
 import { ExitCode } from '../../exit-code.ts';
 import { count } from '../../terminal/count.ts';
 import { formatDuration } from '../../terminal/duration.ts';
-import { missingAwait } from '../../workspace/missing-await.ts';
 import type { PlaceOptions } from './chosen-class.ts';
 import { classCommand } from './class-command.ts';
 import { type Replaced, replacedAsData } from './replaced-verdicts.ts';
@@ -31,14 +30,6 @@ export function warnOfOtherRound(
   warn(
     `This round replaces the verdicts and any reports of round ${before} in this folder. ${isKept ? 'The class keeps both: grade report --round writes the reports of either.' : 'This database does not have that round.'}`,
   );
-}
-
-/** In the jail, a test without its `await` ends the grading process, and the error names no test. */
-export function warnOfMissingAwait(hidden: string, { terminal }: Context): void {
-  const lack = missingAwait(hidden);
-  if (lack === undefined) return;
-  const warning = `In the hidden tests, ${lack} Put await before the call: without it, the grader fails on every hand-in.`;
-  terminal.aside(terminal.asideColours.yellow(warning));
 }
 
 /** Prints the commitment to the seeds before the grading begins. */

@@ -8,6 +8,7 @@ import type { Language } from '@netsplit/languages/language';
 import type { Context } from '../../command.ts';
 import { ExitCode } from '../../exit-code.ts';
 import { loadTests } from '../../workspace/lab-code.ts';
+import { warnOfMissingAwait } from '../../workspace/missing-await.ts';
 import { InputError, UsageError } from '../../errors.ts';
 import { readRules, type RulesOptions } from './gradebook.ts';
 import { dryRun } from './dry-run.ts';
@@ -21,7 +22,6 @@ import {
   failedBySolution,
   report,
   warnOf,
-  warnOfMissingAwait,
   warnOfOtherRound,
 } from './class-messages.ts';
 import { openClassAt, placeOf, untilStopped, warnOfSuccessor } from './chosen-class.ts';
@@ -77,7 +77,7 @@ export async function gradeTheClass(
     );
   }
   const wanted = await roundOptions(lab, options, seeds, context);
-  if (wanted.hidden !== undefined) warnOfMissingAwait(wanted.hidden, context);
+  if (wanted.hidden !== undefined) warnOfMissingAwait(wanted.hidden, terminal);
   if (options.dryRun === true) return dryRun(paths, lab, wanted, options, context);
 
   const place = placeOf(options, desk.cwd);
