@@ -516,40 +516,15 @@ def _call_handler(node, name, typescript_name, *args):
         raise TypeError(f"{name} must not use async or yield: to wait, set a timer and return")
 
 
-_CONTAINERS = (list, dict, set, collections.deque)
-
-
 @functools.lru_cache(maxsize=None)
 def _class_fields(role):
-    """The containers in a class body, which Python shares among all nodes. A name in capitals is a constant."""
+    """The lists, dicts and sets in a class body, which Python shares among all objects. A name in capitals is a constant."""
     members = {name: value for base in reversed(role.__mro__) for name, value in vars(base).items()}
-    # Code may compare such objects with `is`, so they must not be copied.
-    constants = {id(value) for name, value in members.items() if name.isupper()}
-    constants.update(id(value) for module in _own_modules() for value in vars(module).values())
     return {
         name: value
         for name, value in members.items()
-        if not name.isupper() and not name.endswith("__")
-        if isinstance(value, _CONTAINERS) or (id(value) not in constants and _is_own_container(value))
+        if isinstance(value, (list, dict, set, collections.deque)) and not name.isupper() and not name.endswith("__")
     }
-
-
-def _is_own_container(value):
-    """Whether a value is an object of one of the program's classes, has a container as a field, and can be copied."""
-    kind = type(value)
-    if sys.modules.get(kind.__module__) not in _own_modules() or isinstance(value, (type, enum.Enum)) or hasattr(kind, "__get__"):
-        return False
-    try:
-        return any(isinstance(field, _CONTAINERS) for field in _fields(copy.deepcopy(value)).values())
-    except Exception:
-        return False
-
-
-def _own_modules():
-    """The main module, and those in the folder of this file."""
-    folder = os.path.dirname(os.path.abspath(__file__)) + os.sep
-    own = [one for one in list(sys.modules.values()) if str(getattr(one, "__file__", "")).startswith(folder)]
-    return [sys.modules["__main__"], *own]
 
 
 def _node_functions():
@@ -572,7 +547,9 @@ def _in_handlers(function, replacement):
 def _make_runs_repeat():
     """Replaces those functions, also where a file beside this one has imported them by name."""
     replacements = {id(function): _in_handlers(function, other) for function, other in _node_functions()}
-    for module in (random, time, *_own_modules()):
+    folder = os.path.dirname(os.path.abspath(__file__)) + os.sep
+    own = [one for one in list(sys.modules.values()) if str(getattr(one, "__file__", "")).startswith(folder)]
+    for module in (random, time, sys.modules["__main__"], *own):
         for name, value in list(vars(module).items()):
             if id(value) in replacements:
                 setattr(module, name, replacements[id(value)])

@@ -288,43 +288,27 @@ run({"node": Odd})
   });
 });
 
-test.skipIf(!hasPython)(
-  'an own object with a list in the class body is a field, and a constant is not',
-  () => {
-    const program = `
-import enum, logging, sys
+test.skipIf(!hasPython)('an object in the class body keeps its identity', () => {
+  const program = `
 from netsplit import Node, run
 
-class Table:
-    def __init__(self, rows):
-        self.rows = rows
+class Phase:
+    def __init__(self):
+        self.next = []
 
-class Role(enum.Enum):
-    FIRST = 1
-
-IDLE = Table([])
+class Phases:
+    IDLE = Phase()
 
 class Odd(Node):
-    BUSY = Table([])
-    table = Table([])
-    state = IDLE
-    next_state = BUSY
-    nothing = Table(None)
-    printer = Table(sys.stderr)
-    role = Role.FIRST
-    logger = logging.getLogger()
+    phase = Phases.IDLE
 
     def on_start(self):
-        self.table.rows.append(self.id)
+        self.output("seen", self.phase is Phases.IDLE)
 
 run({"node": Odd})
 `;
-    const second = { ...START, node: 2, id: 'n2' };
-    expect(answersOf(program, START, second, { type: 'state', node: 2 }).at(-1)).toEqual({
-      state: { table: expect.objectContaining({ rows: ['n2'] }) },
-    });
-  },
-);
+  expect(answersOf(program, START).at(-1)).toEqual(shows(true));
+});
 
 test.skipIf(!hasPython)('in a handler, the module random draws the numbers of the node', () => {
   const program = (draws: string): string => `
