@@ -92,16 +92,24 @@ export async function programHosts(
 async function built(
   language: Language,
   labDir: string,
-  files: Submission['files'],
+  submitted: Submission['files'],
 ): Promise<BuiltProgram> {
-  const all = await completed(language, labDir, files);
+  const { files, types } = await completed(language, labDir, submitted);
   try {
-    return buildInJail(language, all);
+    return buildInJail(language, files);
   } catch (error) {
-    const isTwice = error instanceof ProgramFailed && error.message.includes(' redeclared ');
-    if (!isTwice || all === files) throw error;
-    return buildInJail(language, await completed(language, labDir, files, { hasOwnTypes: true }));
+    if (types === undefined || !says(error, 'undefined: ')) throw error;
+    try {
+      return buildInJail(language, [...files, types]);
+    } catch (withTypes) {
+      // The program declares the lab's types in a file of another name, so its mistake is the first one.
+      throw says(withTypes, ' redeclared ') ? error : withTypes;
+    }
   }
+}
+
+function says(error: unknown, words: string): boolean {
+  return error instanceof ProgramFailed && error.message.includes(words);
 }
 
 /** Returns a function that gives a host in this process, without a jail. Only for `--unsafe-no-jail`. */

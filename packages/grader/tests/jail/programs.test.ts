@@ -290,6 +290,16 @@ test.skipIf(!canGrade('go')).each([
   },
 );
 
+test.skipIf(!canGrade('go'))('a program in Go that lacks only its types gets them', async () => {
+  const folder = folderWith({});
+  await writeStarter('go', labDir, folder);
+  rmSync(join(folder, 'contract.go'));
+  writeFileSync(join(folder, 'own.go'), 'package main\nvar _ Echo\n');
+  expect(await grade(folder)).toMatchObject({ status: 'passed' });
+  writeFileSync(join(folder, 'own.go'), 'package main\nvar _ Echo\nvar _ Ecco\n');
+  expect((await grade(folder)).message).toMatch(/^(?![^]*undefined: Echo)[^]*undefined: Ecco/);
+});
+
 test.skipIf(!canGrade('rust'))(
   'a program in Rust runs, and its compiler cannot read the grader’s files',
   async () => {
