@@ -10,8 +10,7 @@ import { textOf } from './value.ts';
  */
 export function nextState(model: Model, state: unknown, input: unknown, output: unknown): unknown {
   const next = model.step(state, input, output);
-  // An operation that empties an object does so with an unknown output, too. Otherwise null is meant as a refusal.
-  if (next === null && state !== null && (model.step(state, input, undefined) ?? null) !== null) {
+  if (next === null && state !== null && isNullARefusal(model, state, input)) {
     warnOnce(
       `step of the model ${model.name} returned null, which counts as a state. To refuse an output, return undefined: otherwise any history passes`,
     );
@@ -25,4 +24,16 @@ export function nextState(model: Model, state: unknown, input: unknown, output: 
   throw new ModelError(
     `step(${textOf(state)}, ${textOf(input)}, ${textOf(output)}) returned ${textOf(next)}: return the next state, or undefined if that output is not possible. If this is a state, put it into an object`,
   );
+}
+
+/** An operation that empties an object does so with any output. A refusal ends if the output is unknown, or is the state itself. */
+function isNullARefusal(model: Model, state: unknown, input: unknown): boolean {
+  return [undefined, state].some((output) => {
+    try {
+      return (model.step(state, input, output) ?? null) !== null;
+    } catch {
+      // The history does not have this output, so the model need not take it.
+      return false;
+    }
+  });
 }

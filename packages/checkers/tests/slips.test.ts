@@ -236,9 +236,13 @@ test('a model that refuses with null gets a warning, because null is a state', (
   }));
   verdictOf([acquire, release] as History, lock());
   expect(warn).not.toHaveBeenCalled();
+  const careless = (state: unknown, input: { value?: number }, output: unknown) =>
+    input.value ?? (output === state ? state : null);
+  verdictOf(stale(), { ...own(5, careless), name: 'careless' });
+  expect(warn).toHaveBeenCalledWith(expect.stringContaining('careless returned null'));
   verdictOf(stale(), own(5, step));
   expect(warn).toHaveBeenCalledWith(
-    expect.stringContaining('returned null, which counts as a state'),
+    expect.stringContaining('own returned null, which counts as a state'),
   );
 });
 
