@@ -28,9 +28,18 @@ test('a lab that is not installed takes hidden tests', async () => {
   expect(stdout).toContain('Tests: 3');
 });
 
+test('no round begins with a hidden test that does not wait for its cluster', async () => {
+  const { lab } = withHidden('cluster.runFor(10);');
+  const { stderr, exitCode } = await lab.netsplit(
+    'grade class --lab . --hidden mine --out out'.split(' '),
+  );
+  expect(stderr).toMatch(/index\.ts:4 does not wait for runFor/);
+  expect({ exitCode, hasRound: lab.has('out') }).toEqual({ exitCode: 3, hasRound: false });
+});
+
 test('a hidden test without its await gets a warning before the grading', async () => {
-  const { lab, dryRun } = withHidden('cluster.runFor(10);');
+  const { lab, dryRun } = withHidden('const settle = async () => {}; settle();');
   const one = 'grade --one class/ada --lab . --hidden mine --unsafe-no-jail'.split(' ');
   for (const { stderr } of [await dryRun(), await lab.netsplit(one)])
-    expect(stderr).toMatch(/index\.ts:4 does not wait for runFor/);
+    expect(stderr).toMatch(/index\.ts:4 does not wait for settle/);
 });

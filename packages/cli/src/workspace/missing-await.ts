@@ -17,36 +17,46 @@ const PUT_AWAIT =
 /** @throws {InputError} if a test of the lab lacks an `await` */
 export function expectAwaits({ name, dir }: Lab): void {
   const lack = missingAwait(join(dir, 'tests'));
-  if (lack !== undefined) throw new InputError(`${name}: tests/${lack}`, PUT_AWAIT);
+  if (lack !== undefined) throw new InputError(`${name}: tests/${lack.sentence}`, PUT_AWAIT);
 }
 
-/** Only warns: a folder of hidden tests may hold other scripts. In the jail, the error of such a test names no test. */
-export function warnOfMissingAwait(hidden: string, terminal: Terminal): void {
+/**
+ * Looks at hidden tests before a round is stored with them. In the jail, the error of such a test names no test.
+ *
+ * @throws {InputError} for a run without its `await` in the jail. Other calls get a warning, because the folder may hold other scripts
+ */
+export function checkHiddenAwaits(hidden: string, isJailed: boolean, terminal: Terminal): void {
   const lack = missingAwait(hidden);
   if (lack === undefined) return;
-  const warning = `In the hidden tests, ${lack} Put await before the call: without it, the test cannot be graded.`;
-  terminal.aside(terminal.asideColours.yellow(warning));
+  const sentence = `In the hidden tests, ${lack.sentence}`;
+  if (isJailed && RUNS.includes(lack.called)) throw new InputError(sentence, PUT_AWAIT);
+  terminal.aside(terminal.asideColours.yellow(`${sentence} ${PUT_AWAIT}`));
 }
 
 /**
  * Names the first statement in a folder that begins a run, or calls an async function of the tests, and does not wait. It reads the
  * text of the files, so it misses a promise that is kept in a variable.
  */
-function missingAwait(folder: string): string | undefined {
+function missingAwait(
+  folder: string,
+): { readonly sentence: string; readonly called: string } | undefined {
   const files = globSync('**/*.ts', { cwd: folder, exclude: ['**/node_modules', '**/*.test.ts'] })
     .toSorted()
     .map((file) => ({ file, text: withoutComments(readFileSync(join(folder, file), 'utf8')) }));
   const all = files.map(({ text }) => text).join('\n');
   const namesOf = (pattern: RegExp) => new Set([...all.matchAll(pattern)].map(([, one]) => one));
-  const waiting = namesOf(/\basync function (\w+)/g);
-  const others = namesOf(/(?:(?<!async )\bfunction|\bconst|\blet) (\w+)/g);
+  const waiting = namesOf(/\b(?:async function |const (?=\w+ = async\b))(\w+)/g);
+  const others = namesOf(/(?:(?<!async )\bfunction|\bconst(?! \w+ = async\b)|\blet) (\w+)/g);
   for (const { file, text } of files) {
     for (const { 1: owner, 2: called = '', index } of text.matchAll(STATEMENT)) {
       const isAsync =
         owner === undefined ? waiting.has(called) && !others.has(called) : RUNS.includes(called);
       if (!isAsync || !endsAStatement(text, index)) continue;
       const line = text.slice(0, index).split('\n').length;
-      return `${file.replaceAll('\\', '/')}:${line} does not wait for ${called}.`;
+      return {
+        sentence: `${file.replaceAll('\\', '/')}:${line} does not wait for ${called}.`,
+        called,
+      };
     }
   }
   return undefined;

@@ -8,7 +8,7 @@ import type { Language } from '@netsplit/languages/language';
 import type { Context } from '../../command.ts';
 import { ExitCode } from '../../exit-code.ts';
 import { loadTests } from '../../workspace/lab-code.ts';
-import { warnOfMissingAwait } from '../../workspace/missing-await.ts';
+import { checkHiddenAwaits } from '../../workspace/missing-await.ts';
 import { InputError, UsageError } from '../../errors.ts';
 import { readRules, type RulesOptions } from './gradebook.ts';
 import { dryRun } from './dry-run.ts';
@@ -77,7 +77,8 @@ export async function gradeTheClass(
     );
   }
   const wanted = await roundOptions(lab, options, seeds, context);
-  if (wanted.hidden !== undefined) warnOfMissingAwait(wanted.hidden, terminal);
+  if (wanted.hidden !== undefined)
+    checkHiddenAwaits(wanted.hidden, wanted.host === 'jail', terminal);
   if (options.dryRun === true) return dryRun(paths, lab, wanted, options, context);
 
   const place = placeOf(options, desk.cwd);

@@ -9,7 +9,7 @@ import { ExitCode } from '../../exit-code.ts';
 import { citationFrom, loadTests } from '../../workspace/lab-code.ts';
 import { InputError, UsageError } from '../../errors.ts';
 import { wrap } from '../../terminal/wrap.ts';
-import { warnOfMissingAwait } from '../../workspace/missing-await.ts';
+import { checkHiddenAwaits } from '../../workspace/missing-await.ts';
 import { writeResult } from '../../workspace/write-result.ts';
 import { type Format, formatted, type OneRulesOptions, rulesOfOne } from './format.ts';
 import { expectJail } from './jail.ts';
@@ -49,7 +49,7 @@ export async function gradeOne(options: OneOptions, context: Context): Promise<E
   const path = resolve(desk.cwd, one);
   if (!existsSync(path)) throw new InputError(`There is no ${one}.`);
   const { hidden } = options;
-  if (hidden !== undefined) warnOfMissingAwait(resolve(desk.cwd, hidden), terminal);
+  if (hidden !== undefined) checkHiddenAwaits(resolve(desk.cwd, hidden), !unsafeNoJail, terminal);
   const { bundleHidden, gradeSubmission, loadHidden, otherTestsCheck, passedOverWarning } =
     await import('@netsplit/grader');
   const brought =
