@@ -5,6 +5,7 @@ import type { Transactions } from '../../contract.ts';
 import { transact } from '../../scenarios/clusters.ts';
 import { isolation } from '../history.ts';
 import { answered, ends } from '../run.ts';
+import { crossedUpgrades } from './crossed-upgrades.ts';
 import { LOCKS, type Planned, play, specOf } from './schedules.ts';
 import { answeredIn } from '../stalls.ts';
 import { audit } from '../workloads.ts';
@@ -142,6 +143,7 @@ export const manyWaiters: readonly LabTest[] = [
       for (const atMs of [10, 30]) await aReaderClosesTheCycle(subject, atMs);
       for (const atMs of [10, 40]) await onePathLeadsAway(subject, atMs);
       for (const place of [0, 1, 2]) await aCycleBesideTwoPaths(subject, place);
+      await crossedUpgrades(subject);
     },
   }),
   labTest<Transactions>({
