@@ -6,7 +6,13 @@ import { PATIENCE_MS, storeOf } from '../../given.ts';
 import { transact } from '../../scenarios/clusters.ts';
 import { answered, type Asked, ends, isolate, type Run } from '../run.ts';
 import { audit, commits } from '../workloads.ts';
-import { meetsALockLate, meetsAShorterStart, meetsTwoWriters } from './left-locks.ts';
+import {
+  meetsALockAsAWriter,
+  meetsALockLate,
+  meetsAShorterStart,
+  meetsTwoWriters,
+} from './left-locks.ts';
+import { cleansUpTwice } from './one-client.ts';
 import { scene, untilLocked, untilNextWrite } from './row-changes.ts';
 
 const reading = { work: 'peng-dabek-2010', section: '2.2 Transactions' };
@@ -125,6 +131,8 @@ export const lateCleanUps: readonly LabTest[] = [
       }
       await meetsAShorterStart(subject);
       await meetsALockLate(subject);
+      await meetsALockAsAWriter(subject);
+      for (const key of ['x', 'y']) await cleansUpTwice(subject, key);
     },
   }),
   labTest<Transactions>({
@@ -137,7 +145,7 @@ export const lateCleanUps: readonly LabTest[] = [
         for (const way of ['forward', 'back']) {
           const cluster = scene(
             subject,
-            `The reader at c2 reached ${late} only after c3 had rolled the locks of c1 ${way}. A clean-up keeps all earlier writes of the row.`,
+            `c3 read both keys, and rolled the locks of c1 ${way}. The reader at c2 reached ${late} only after that. A clean-up keeps all earlier writes of the row, in the order of their commit timestamps.`,
           );
           const reader = await slowReader(cluster, early, late);
           const writer = await untilLocked(cluster, 'c1', ['x', 'y']);

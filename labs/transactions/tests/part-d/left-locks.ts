@@ -50,6 +50,17 @@ export async function meetsAShorterStart(subject: Subject<Transactions>): Promis
   await read('read x, read y');
 }
 
+/** The key with the lock is one that the transaction only reads, so no prewrite meets that lock. */
+export async function meetsALockAsAWriter(subject: Subject<Transactions>): Promise<void> {
+  const cluster = scene(
+    subject,
+    'c1 crashed after its commit. Then c2 read both keys of r1, and appended to a third one. The reads of a writer follow the same rule as those of a reader: they never pass a lock with an earlier start.',
+  );
+  await untilNextWrite(cluster, await untilLocked(cluster, 'c1', ['x', 'y']));
+  cluster.crash('c1');
+  await answered(cluster, cluster.request('c2', transact('read x, read y, append z')));
+}
+
 /** At time 0, a deadline and a delay are the same number. Here they are not. */
 export async function meetsALockLate(subject: Subject<Transactions>): Promise<void> {
   const cluster = scene(subject, 'First make D4 pass.');

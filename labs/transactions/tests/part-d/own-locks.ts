@@ -4,6 +4,7 @@ import { storeOf } from '../../given.ts';
 import { transact } from '../../scenarios/clusters.ts';
 import { answered, ends } from '../run.ts';
 import { waitsAnew } from './fresh-patience.ts';
+import { readsAfterTheAnswer, readsBeforeTheTimestamp } from './one-client.ts';
 import { scene, untilLocked, untilNextWrite } from './row-changes.ts';
 
 const advice =
@@ -50,5 +51,8 @@ export const ownLocks = labTest<Transactions>({
     }
     await waitsAnew(subject);
     await readsDuringTheCommit(subject);
+    await readsAfterTheAnswer(subject);
+    await readsBeforeTheTimestamp(subject, 'x', 'y');
+    await readsBeforeTheTimestamp(subject, 'y', 'x');
   },
 });
