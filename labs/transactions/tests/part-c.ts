@@ -27,6 +27,9 @@ import {
   TEMPTATIONS,
 } from './part-c/schedules.ts';
 
+const WAITS =
+  'A statement that cannot have its lock waits, without a timeout. Abort it only if the waits form a cycle.';
+
 /** The four tests that both designs have, numbered from `first`. */
 function testsOf(design: Design, first: number): LabTest[] {
   const { name, role, level, reading, rule, guide } = design;
@@ -136,32 +139,34 @@ export const partC: readonly LabTest[] = [
     id: 'C3',
     title: 'locks: readers share a key, and a long wait is no deadlock',
     reading: LOCKS.reading,
-    guide:
-      'Only an exclusive lock conflicts with another lock on its key. A statement that cannot have its lock waits. Abort it only if the waits form a cycle.',
+    guide: `Only an exclusive lock conflicts with another lock on its key. ${WAITS}`,
     run: async (subject) => {
       await overtakes(subject, LOCKS, 'read x, append y', 'read x, append z');
-      const plans: Planned[][] = [
+      const plans: [advice: string, ...Planned[]][] = [
         [
+          'r1, r3 and r4 all wait for r2. A waiter has no edge to a later waiter for its key.',
           ['read z, append x', 0, 100],
           ['append x', 20, 4000],
           ['read x', 40, 0],
           ['read x', 60, 0],
         ],
-        // A diamond: r4 waits for r2 and r3, which both wait for r1.
         [
+          'r4 waits for r2 and r3, which share the lock on y and both wait for r1. A search may reach one transaction on two paths, and that is no cycle.',
           ['append x', 0, 500],
           ['read y, read x', 10, 20],
           ['read y, read x', 20, 20],
           ['append y', 100, 0],
         ],
         [
+          'The append of r2 waits for the shared lock of r1, but not for its own.',
           ['read x', 0, 500],
           ['read x, append x', 20, 0],
         ],
       ];
-      for (const plan of plans) {
+      for (const [advice, ...plan] of plans) {
         const { cluster, asked } = await play(subject, LOCKS, ...plan);
-        for (const one of asked) await ends(cluster, one, 'committed', 'there was no deadlock');
+        for (const one of asked)
+          await ends(cluster, one, 'committed', 'there was no deadlock', `${WAITS} ${advice}`);
       }
       for (const again of ['read x', 'append x']) {
         const { cluster, asked } = await play(

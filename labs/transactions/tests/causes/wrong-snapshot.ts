@@ -221,8 +221,9 @@ function byOrder(cluster: Run, { reader, writer, key, list }: Misread): Found {
   return release === undefined
     ? {
         sentence,
-        advice:
-          'Follow that decision in the store. It adds a version with the final timestamp, and keeps the older ones. A read at t takes the latest version at or below t.',
+        advice: isReadOnly(reader.steps)
+          ? 'Follow that decision in the store. It adds a version with the final timestamp, and keeps the older ones. A read at t takes the latest version at or below t.'
+          : 'A writer reads the newest version of each key that it locks, because its final timestamp is not known yet. If your store does that, follow that decision in the store: it adds a version with the final timestamp.',
       }
     : {
         sentence: `${sentence}. ${release}`,

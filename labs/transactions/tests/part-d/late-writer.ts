@@ -9,7 +9,7 @@ import { audit, commits } from '../workloads.ts';
 import { scene, untilLocked, untilNextWrite } from './row-changes.ts';
 
 const ADVICE =
-  'c2 locked x and y, committed and crashed while c1 was paused. A prewrite never replaces another lock, however old: its transaction may have committed. Abort, or clean the lock up as its primary row says.';
+  'c2 locked x and y, committed and crashed while c1 was paused. A prewrite never replaces another lock, however old: its transaction may have committed. Abort, or clean the lock up as its primary row says. If a write-row fails, check that row again, for a lock and for a write after your start.';
 
 export async function prewritesLate(subject: Subject<Transactions>): Promise<void> {
   // Either key may be the primary of c2.

@@ -4,6 +4,7 @@ import { explained, explainedTest, type LabTest } from '@netsplit/harness';
 import { changedRead } from '../changed-read.ts';
 import { conflictingLocks } from '../conflicting-locks.ts';
 import { brokenSnapshot, missedDeadlock } from '../database-traffic.ts';
+import { waitsForAFreeLock } from '../free-lock.ts';
 import { earlyOwnAppend } from '../own-append.ts';
 import { unfinishedStatement } from '../unfinished-statement.ts';
 import { abortedAlone, missedAlone, waitsAlone } from '../without-a-rival.ts';
@@ -30,12 +31,17 @@ export const explainedC: readonly LabTest[] = [
     brokenSnapshot,
     conflictingLocks,
     missedDeadlock,
-  ).map((test) => (test.id === 'C5' ? explainedTest(test, changedRead, missedDeadlock) : test)),
+    waitsForAFreeLock,
+  ).map((test) => {
+    if (test.id === 'C5')
+      return explainedTest(test, changedRead, missedDeadlock, waitsForAFreeLock);
+    return test.id === 'C11' ? explainedTest(test, abortedAlone) : test;
+  }),
   oldVersions,
   ...explained(longSchedules, abortedAlone),
   ...manyWaiters,
   ...losingWriters,
-  waitingUpgrade,
+  ...explained([waitingUpgrade], waitsForAFreeLock),
   oldSnapshotOfC,
   busyDatabase,
   ...groupCommits,
