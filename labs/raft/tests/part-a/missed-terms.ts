@@ -12,6 +12,7 @@ import { holdLink, lose, nextSent } from '../next-message.ts';
 import { cutOff, except, raftCluster, type RaftCluster } from '../raft-cluster.ts';
 import { stopClock, untilItStands } from '../stopped-clocks.ts';
 import { TOO_EARLY_MS } from '../too-early.ts';
+import { askADeposedLeader } from './freed-vote.ts';
 import { deposeByOneRequest } from './first-of-a-term.ts';
 
 const reading = { work: 'ongaro-ousterhout-2014', section: 'Figure 2, Rules for Servers' };
@@ -30,11 +31,14 @@ const aLateRefusal = labTest<Raft>({
   reading,
   guide:
     'Look at the term of a reply before you look at your role. If it is later than yours, take it and become a follower.',
-  run: async (subject) => {
+  run: async (subject, { seed }) => {
     await refuseALeader(raftCluster(subject, { invariants }));
     await refuseAFollower(raftCluster(subject, { invariants }));
     for (const kind of ['RequestVote', 'AppendEntries'] as const)
       await deposeByOneRequest(raftCluster(subject, { invariants }), kind);
+    // The deposed leader may begin a term of its own before the request arrives. Then the round shows nothing.
+    for (let round = 0; round < 2; round++)
+      await askADeposedLeader(raftCluster(subject, { seed: seed + round, invariants }));
   },
 });
 

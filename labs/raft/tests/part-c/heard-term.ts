@@ -1,18 +1,23 @@
-// Scenes of part C: the term of a server changes, and neither its vote nor its log.
+// Scenes of part C: the term of a server changes, and the server gives no vote.
 
 import { labTest } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Raft } from '../../contract.ts';
-import { ELECTION_TIMEOUT_MAX_MS } from '../../given.ts';
+import { ELECTION_TIMEOUT_MAX_MS, HEARTBEAT_MS } from '../../given.ts';
 import { contractInvariants } from '../append-rules.ts';
-import { forgottenTerm } from '../causes/forgotten-terms.ts';
-import { agreeOn, leaderOf } from '../cluster-scenes.ts';
+import { noElection } from '../causes/election-causes.ts';
+import { agreeOn, latestLeader, LEADER_WITHIN_MS, leaderOf, propose } from '../cluster-scenes.ts';
 import { put } from '../commands.ts';
+import { runUntilSeen } from '../entries.ts';
 import { waitForMessage } from '../held-requests.ts';
+import { expectTermKept } from '../kept-term.ts';
 import { restart } from '../leaderless.ts';
-import { nextSent } from '../next-message.ts';
+import { lose } from '../next-message.ts';
 import { cutOff, except, raftCluster, type RaftCluster } from '../raft-cluster.ts';
 import { stopClock } from '../stopped-clocks.ts';
+
+const BESIDE_ENTRIES =
+  'One AppendEntries may change both the term and the log. Write both, and sync before you reply. In onStart, read the term from every record that has one.';
 
 export const aTermWithoutAVote = labTest<Raft>({
   id: 'C11',
@@ -24,6 +29,11 @@ export const aTermWithoutAVote = labTest<Raft>({
     for (const learn of [fromAHeartbeat, fromARefusedVote, fromARefusedHeartbeat]) {
       const cluster = raftCluster(subject, { invariants: contractInvariants });
       await expectTermKept(cluster, await learn(cluster));
+    }
+    // A new leader may send one or two heartbeats before its first entry.
+    for (const lost of [0, 1, 2]) {
+      const cluster = raftCluster(subject, { invariants: contractInvariants });
+      await expectTermKept(cluster, await fromEntries(cluster, lost), BESIDE_ENTRIES);
     }
   },
 });
@@ -68,33 +78,24 @@ async function fromARefusedHeartbeat(cluster: RaftCluster): Promise<NodeId> {
   return to;
 }
 
-async function expectTermKept(cluster: RaftCluster, server: NodeId): Promise<void> {
-  const reply = await nextSent(
-    cluster,
-    server,
-    'AppendEntriesReply',
-    `${server} replies to its leader`,
-  );
-  const { term } = reply.message;
-  const [source] = cluster.delivered(
-    ({ node, message }) => node === server && 'term' in message && message.term === term,
-  );
-  cutOff(cluster, server);
-  restart(cluster, server);
-  const request = await nextSent(
-    cluster,
-    server,
-    'RequestVote',
-    `${server}, which hears nobody, asks for votes`,
-  );
-  const cause = source && forgottenTerm(cluster, source);
-  const origin = source
-    ? `. It first saw term ${term} in ${source.message.kind} (#${source.event})${cause?.words}`
-    : '';
-  cluster.expect(
-    request.message.term > term,
-    `${server} replied in term ${term} (#${reply.event}), restarted, and asks for votes for term ${request.message.term}${origin}`,
-    request,
-    cause?.advice,
-  );
+/** The first message of the later term that reaches the follower may bring entries, which go to the disk, too. */
+async function fromEntries(cluster: RaftCluster, lost: number): Promise<NodeId> {
+  const old = await agreeOn(cluster, put('x', 1));
+  const [to = ''] = except(cluster, old);
+  stopClock(cluster, to);
+  lose(cluster, { to });
+  restart(cluster, old);
+  await cluster.runFor(HEARTBEAT_MS);
+  cluster.heal();
+  lose(cluster, { to, message: 'RequestVote' });
+  const rule = { kind: 'rule', to, message: 'AppendEntries', verdict: 'drop' } as const;
+  for (let nth = 1; nth <= lost; nth++) cluster.inject({ ...rule, atMs: cluster.nowMs, nth });
+  const among = except(cluster, to);
+  await runUntilSeen(cluster, (act) => act.kind === 'output' && act.output === 'elected', {
+    withinMs: LEADER_WITHIN_MS,
+    what: `${among.join(' or ')} is elected`,
+    cause: () => noElection(cluster, among),
+  });
+  propose(cluster, latestLeader(cluster) ?? old, put('x', 2));
+  return to;
 }

@@ -9,6 +9,7 @@ import { agreeOn, LEADER_WITHIN_MS, leaderOf, propose } from '../cluster-scenes.
 import { put } from '../commands.ts';
 import { discardEntries } from '../discarded-entries.ts';
 import { electionInvariants } from '../invariants.ts';
+import { expectTermKept } from '../kept-term.ts';
 import { lose, nextSent } from '../next-message.ts';
 import { cutOff, except, raftCluster, type RaftCluster } from '../raft-cluster.ts';
 import { stopClock } from '../stopped-clocks.ts';
@@ -89,31 +90,14 @@ export const aSnapshotReplyBringsATerm = labTest<Raft>({
   guide,
   run: async (subject) => {
     const cluster = raftCluster(subject, { invariants });
-    const behind = 's3';
-    const by = except(cluster, behind);
-    await cluster.runFor(1);
-    cluster.crash(behind);
-    const old = await agreeOn(cluster, put('x', 1), { by });
-    await discardEntries(cluster, by);
-    // The snapshot is under way while the others elect a leader.
-    const snapshot = { message: 'InstallSnapshot', from: old, nth: 1 } as const;
-    const late = { verdict: 'delay', byMs: LEADER_WITHIN_MS } as const;
-    cluster.inject({ kind: 'rule', atMs: cluster.nowMs, ...snapshot, ...late });
-    cluster.restart(behind);
-    const what = `${old} sends its snapshot to ${behind}, which has no entries`;
-    const sent = await nextSent(cluster, old, 'InstallSnapshot', what);
-    // With its clock stopped, the old leader does not notice that it has lost its majority.
-    stopClock(cluster, old);
-    lose(cluster, { from: old });
-    hearOnly(cluster, old, 'InstallSnapshotReply');
-    await cluster.runFor(sent.atMs + LEADER_WITHIN_MS + HEARTBEAT_MS - cluster.nowMs);
+    const { old, term } = await refuseASnapshot(cluster);
     propose(cluster, old, put('x', 2));
     cluster.resume(old);
     await cluster.runFor(2 * HEARTBEAT_MS);
     expectTermTaken(cluster, old, 'InstallSnapshotReply');
     const [reply] = cluster.delivered(
       ({ node, message }) =>
-        node === old && message.kind === 'InstallSnapshotReply' && message.term > sent.message.term,
+        node === old && message.kind === 'InstallSnapshotReply' && message.term > term,
     );
     if (reply === undefined) return;
     await nextSent(
@@ -128,5 +112,36 @@ export const aSnapshotReplyBringsATerm = labTest<Raft>({
           'A leader that steps down sets its election timer, whichever message has brought the later term.',
       }),
     );
+    const restarting = raftCluster(subject, { invariants });
+    const { old: deposed } = await refuseASnapshot(restarting);
+    restarting.heal();
+    await expectTermKept(
+      restarting,
+      deposed,
+      'Write and sync a later term whichever message has brought it, also the reply to a snapshot. In onStart, the last term on the disk counts.',
+    );
   },
 });
+
+/** A leader with a stopped clock hears nothing but the reply to its snapshot, which has a later term. Returns the leader and its own term. */
+async function refuseASnapshot(cluster: RaftCluster): Promise<{ old: NodeId; term: number }> {
+  const behind = 's3';
+  const by = except(cluster, behind);
+  await cluster.runFor(1);
+  cluster.crash(behind);
+  const old = await agreeOn(cluster, put('x', 1), { by });
+  await discardEntries(cluster, by);
+  // The snapshot is under way while the others elect a leader.
+  const snapshot = { message: 'InstallSnapshot', from: old, nth: 1 } as const;
+  const late = { verdict: 'delay', byMs: LEADER_WITHIN_MS } as const;
+  cluster.inject({ kind: 'rule', atMs: cluster.nowMs, ...snapshot, ...late });
+  cluster.restart(behind);
+  const what = `${old} sends its snapshot to ${behind}, which has no entries`;
+  const sent = await nextSent(cluster, old, 'InstallSnapshot', what);
+  // With its clock stopped, the old leader does not notice that it has lost its majority.
+  stopClock(cluster, old);
+  lose(cluster, { from: old });
+  hearOnly(cluster, old, 'InstallSnapshotReply');
+  await cluster.runFor(sent.atMs + LEADER_WITHIN_MS + HEARTBEAT_MS - cluster.nowMs);
+  return { old, term: sent.message.term };
+}
