@@ -1,0 +1,63 @@
+// A scene of part D: a snapshot matches the log of a follower, and the entry after it is not committed.
+
+import { ELECTION_TIMEOUT_MAX_MS, HEARTBEAT_MS } from '../../given.ts';
+import { agreeOn, ask, LEADER_WITHIN_MS, propose } from '../cluster-scenes.ts';
+import { carries, put, told } from '../commands.ts';
+import { runUntilSeen } from '../entries.ts';
+import { lose } from '../next-message.ts';
+import { except, type RaftCluster } from '../raft-cluster.ts';
+import { stopClock } from '../stopped-clocks.ts';
+
+/** The delay of the entries and of the snapshot: longer than the leader needs to find out that it has to send one. */
+const LATE_MS = 2 * ELECTION_TIMEOUT_MAX_MS;
+
+const covered = put('x', 2);
+const open = put('x', 'open');
+
+/**
+ * The cluster needs five servers, so that the leader and the follower are no majority. A correct leader may wait for a
+ * reply before it sends the second entry. Then the scene shows nothing.
+ */
+export async function installBeforeAnOpenEntry(cluster: RaftCluster): Promise<void> {
+  const leader = await agreeOn(cluster, put('x', 1));
+  const [follower = '', ...others] = except(cluster, leader);
+  await cluster.runFor(2 * HEARTBEAT_MS);
+  for (const server of except(cluster, leader)) stopClock(cluster, server);
+  const slowly = { kind: 'rule', to: follower, verdict: 'delay', byMs: LATE_MS } as const;
+  const loseTheOthers = (): void => {
+    for (const to of others) lose(cluster, { to });
+  };
+  cluster.inject({ ...slowly, atMs: cluster.nowMs, message: 'AppendEntries' });
+  propose(cluster, leader, covered);
+  await runUntilSeen(
+    cluster,
+    (act) =>
+      act.kind === 'sent' && act.message.kind === 'AppendEntries' && carries(act.message, covered),
+    { withinMs: LEADER_WITHIN_MS, what: `${leader} sends the entry of a new command` },
+  );
+  loseTheOthers();
+  propose(cluster, leader, open);
+  await cluster.runFor(1);
+  // No later message tells the follower that the first entry is committed.
+  lose(cluster, { to: follower });
+  await cluster.runFor(HEARTBEAT_MS / 2);
+  await ask(cluster, leader, { kind: 'take-snapshot' });
+  cluster.heal();
+  loseTheOthers();
+  cluster.inject({ ...slowly, atMs: cluster.nowMs, message: 'InstallSnapshot' });
+  await cluster.runFor(2 * HEARTBEAT_MS);
+  cluster.crash(leader);
+  await cluster.runFor(LATE_MS + HEARTBEAT_MS);
+
+  const installed = cluster.outputs('snapshot-installed').find(({ node }) => node === follower);
+  if (installed === undefined) return;
+  const applied = cluster
+    .outputs('applied')
+    .find(({ node, data }) => node === follower && told(data.command) === told(open));
+  cluster.expect(
+    applied === undefined || applied.event < installed.event,
+    `${follower} installed a snapshot up to index ${installed.data.index} (#${installed.event}), and applied ${told(open)} at index ${applied?.data.index}. Only two of five servers have that entry`,
+    applied,
+    'A snapshot commits nothing after lastIncludedIndex. Keep the later entries, but set commitIndex and lastApplied to the index of the snapshot, not to the end of your log.',
+  );
+}
