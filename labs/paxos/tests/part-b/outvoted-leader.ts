@@ -7,12 +7,10 @@ import { ByHand, expectAnAnswer } from '../by-hand.ts';
 import { vouchedAfterAnotherValue } from '../causes/outvoted-leader.ts';
 import { append, logCluster, type LogCluster, told } from '../log-cluster.ts';
 import { lawsWith } from '../steering.ts';
-import { lead, propose } from './hand-steps.ts';
+import { propose } from './hand-steps.ts';
+import { MOST_MESSAGES, outvote } from './outvote.ts';
 
 const A = append('x', 'a');
-
-/** Each kind of message is among the last few that the new leader sends. */
-const MOST_MESSAGES = 4;
 
 /** The steps of the command a, before and after r1 hears of b. */
 const SCENES = [
@@ -38,20 +36,6 @@ const SCENES = [
     after: (hand: ByHand): void => propose(hand, 'c1', 'r1', 'a'),
   },
 ];
-
-/** r3 gets b chosen without r1 and r2. One of its messages reaches r1, if it has sent that many. */
-function outvote(cluster: LogCluster, hand: ByHand, fromLast: number): void {
-  lead(hand, 'r3', 'r4', 'r5');
-  propose(hand, 'c2', 'r3', 'b');
-  hand.roundTrip('r3', 'r4', 'r5');
-  // r3 may send the chosen value only to a replica that shows that it is behind.
-  hand.deliverFirst('r1', 'r3', 2);
-  const news = cluster
-    .pending()
-    .filter(({ from, node }) => from === 'r3' && node === 'r1')
-    .at(-fromLast);
-  if (news !== undefined) cluster.take(news);
-}
 
 /** The result of an append ends with its own text. */
 function expectNoForeignResult(cluster: LogCluster): void {
