@@ -3,22 +3,17 @@
 import { labTest } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Raft } from '../../contract.ts';
-import { ELECTION_TIMEOUT_MAX_MS, HEARTBEAT_MS } from '../../given.ts';
+import { HEARTBEAT_MS } from '../../given.ts';
 import { contractInvariants } from '../append-rules.ts';
 import { actsOf, gotIn, sentIn } from '../causes/steps.ts';
-import { agreeOn, ask, LEADER_WITHIN_MS, propose } from '../cluster-scenes.ts';
-import { carries, put } from '../commands.ts';
-import { runUntilSeen } from '../entries.ts';
+import { agreeOn, ask } from '../cluster-scenes.ts';
+import { put } from '../commands.ts';
 import { restart } from '../leaderless.ts';
 import { lose } from '../next-message.ts';
 import { except, raftCluster, type RaftCluster } from '../raft-cluster.ts';
 import { stopClock } from '../stopped-clocks.ts';
+import { delay, LATE_MS, sendLateEntry } from './late-entry.ts';
 import { installBeforeAnOpenEntry } from './open-tail.ts';
-
-/** The delay of the entry: longer than the leader needs to find out that it has to send a snapshot. */
-const LATE_MS = 2 * ELECTION_TIMEOUT_MAX_MS;
-
-const covered = put('x', 2);
 
 export const aMatchingSnapshot = labTest<Raft>({
   id: 'D52',
@@ -85,15 +80,7 @@ async function sendEntryAndSnapshot(
 ): Promise<void> {
   await cluster.runFor(2 * HEARTBEAT_MS);
   stopClock(cluster, follower);
-  const slowly = { kind: 'rule', to: follower, verdict: 'delay', byMs: LATE_MS } as const;
-  cluster.inject({ ...slowly, atMs: cluster.nowMs, message: 'AppendEntries' });
-  propose(cluster, leader, covered);
-  await runUntilSeen(
-    cluster,
-    (act) =>
-      act.kind === 'sent' && act.message.kind === 'AppendEntries' && carries(act.message, covered),
-    { withinMs: LEADER_WITHIN_MS, what: `${leader} sends the entry of a new command` },
-  );
+  await sendLateEntry(cluster, leader, follower);
   await cluster.runFor(1);
   // No later message tells the follower that the entry is committed.
   cluster.heal();
@@ -101,6 +88,6 @@ async function sendEntryAndSnapshot(
   await cluster.runFor(2 * HEARTBEAT_MS);
   await ask(cluster, leader, { kind: 'take-snapshot' });
   cluster.heal();
-  cluster.inject({ ...slowly, atMs: cluster.nowMs, message: 'InstallSnapshot' });
+  delay(cluster, 'InstallSnapshot', follower);
   await cluster.runFor(4 * HEARTBEAT_MS);
 }

@@ -1,17 +1,13 @@
 // A scene of part D: a snapshot matches the log of a follower, and the entry after it is not committed.
 
-import { ELECTION_TIMEOUT_MAX_MS, HEARTBEAT_MS } from '../../given.ts';
-import { agreeOn, ask, LEADER_WITHIN_MS, propose } from '../cluster-scenes.ts';
-import { carries, put, told } from '../commands.ts';
-import { runUntilSeen } from '../entries.ts';
+import { HEARTBEAT_MS } from '../../given.ts';
+import { agreeOn, ask, propose } from '../cluster-scenes.ts';
+import { put, told } from '../commands.ts';
 import { lose } from '../next-message.ts';
 import { except, type RaftCluster } from '../raft-cluster.ts';
 import { stopClock } from '../stopped-clocks.ts';
+import { delay, LATE_MS, sendLateEntry } from './late-entry.ts';
 
-/** The delay of the entries and of the snapshot: longer than the leader needs to find out that it has to send one. */
-const LATE_MS = 2 * ELECTION_TIMEOUT_MAX_MS;
-
-const covered = put('x', 2);
 const open = put('x', 'open');
 
 /**
@@ -23,18 +19,10 @@ export async function installBeforeAnOpenEntry(cluster: RaftCluster): Promise<vo
   const [follower = '', ...others] = except(cluster, leader);
   await cluster.runFor(2 * HEARTBEAT_MS);
   for (const server of except(cluster, leader)) stopClock(cluster, server);
-  const slowly = { kind: 'rule', to: follower, verdict: 'delay', byMs: LATE_MS } as const;
   const loseTheOthers = (): void => {
     for (const to of others) lose(cluster, { to });
   };
-  cluster.inject({ ...slowly, atMs: cluster.nowMs, message: 'AppendEntries' });
-  propose(cluster, leader, covered);
-  await runUntilSeen(
-    cluster,
-    (act) =>
-      act.kind === 'sent' && act.message.kind === 'AppendEntries' && carries(act.message, covered),
-    { withinMs: LEADER_WITHIN_MS, what: `${leader} sends the entry of a new command` },
-  );
+  await sendLateEntry(cluster, leader, follower);
   loseTheOthers();
   propose(cluster, leader, open);
   await cluster.runFor(1);
@@ -44,7 +32,7 @@ export async function installBeforeAnOpenEntry(cluster: RaftCluster): Promise<vo
   await ask(cluster, leader, { kind: 'take-snapshot' });
   cluster.heal();
   loseTheOthers();
-  cluster.inject({ ...slowly, atMs: cluster.nowMs, message: 'InstallSnapshot' });
+  delay(cluster, 'InstallSnapshot', follower);
   await cluster.runFor(2 * HEARTBEAT_MS);
   cluster.crash(leader);
   await cluster.runFor(LATE_MS + HEARTBEAT_MS);
