@@ -32,13 +32,14 @@ test('C11 says that one message may change both the term and the log', async () 
   expect(found.advice).toMatch(/both the term and the log/);
 });
 
-test('D7 mentions the election timer if no server has one after its restart', async () => {
+test('D7 names a server that has no timer after its restart', async () => {
   const noTimer: Edit = [
     'server.ts',
     "this.step((step) => step.effects.push({ kind: 'election timer' }));",
     'if (this.state.log.snapshotIndex === 0) $&',
   ];
   const found = await findingWith('raft', [noTimer], 'D7');
+  expect(found.sentence).toMatch(/restarted, and has no timer/);
   expect(found.advice).toMatch(/set the election timer in onStart/);
 });
 

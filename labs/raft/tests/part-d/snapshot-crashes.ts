@@ -55,7 +55,7 @@ export const crashesInASnapshot = labTest<Raft>({
   reading: { work: 'ongaro-2014', section: '§5.1.3, Implementation concerns' },
   guide:
     'First the snapshot, then a sync, and only then the deletion of what it replaces: restartJournal(…) does so. A crash may keep any of ' +
-    'the unsynced writes and deletions. So if a snapshot has several keys, sync them before you write the record that names them. If a server has no timer after its restart, set the election timer in onStart, also if the disk has only a snapshot.',
+    'the unsynced writes and deletions. So if a snapshot has several keys, sync them before you write the record that names them.',
   run: async (subject) => {
     for (let effects = 0; effects <= MOST_EFFECTS; effects++) {
       const cluster = raftCluster(subject, { invariants: snapshotInvariants });

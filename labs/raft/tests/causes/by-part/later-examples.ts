@@ -4,6 +4,7 @@
 import type { Explainer } from '@netsplit/harness';
 import type { Raft } from '../../../contract.ts';
 import { aSnapshotReplyBringsATerm } from '../../several-parts/later-terms.ts';
+import { restartWithoutTimer } from '../missing-timers.ts';
 import { movedEntries } from '../moved-entries.ts';
 import { appliedRetry } from '../repeated-sessions.ts';
 import { asCause, inABareStall } from '../step-explainers.ts';
@@ -25,7 +26,7 @@ const noSnapshot = inABareStall(asCause(withheldSnapshot));
 export const laterExamples = {
   D: withCauses(
     explainedD.first,
-    { of: ['D7'], causes: [movedEntries] },
+    { of: ['D7'], causes: [movedEntries, inABareStall(restartWithoutTimer)] },
     { of: ['D10'], causes: [noSnapshot] },
   ),
   laterTerm: withCauses([aSnapshotReplyBringsATerm], { of: ['D32'], causes: [noSnapshot] }),
