@@ -6,17 +6,21 @@ import { TraceText, TraceWriter } from '@netsplit/simulator';
 import { servicesAsSubject } from '../src/index.ts';
 import { running, serviceOf } from './service-in.ts';
 
-/** Makes the machine's clocks run fifty times as fast, so that the limit is reached soon. */
-function hurry({ onTestFinished }: { onTestFinished(end: () => void): void }): void {
-  const now = performance.now.bind(performance);
-  const { cpuUsage } = process;
-  const faster = (ms: number) => ms * 50;
+/**
+ * Replaces the machine's clocks by one that advances whenever it is read. So the limit is reached soon, and after the same turn on every machine.
+ * The process has other threads, which take a minute of processor time between two readings.
+ */
+function hurry({ onTestFinished }: { onTestFinished(end: () => void): void }, stepMs = 1): void {
+  const { cpuUsage, threadCpuUsage } = process;
+  let nowMs = performance.now();
+  let othersMs = 0;
   // A mock of vitest would keep each of the many calls.
-  performance.now = () => faster(now());
-  process.cpuUsage = () => ({ user: faster(cpuUsage().user), system: 0 });
+  performance.now = () => (nowMs += stepMs);
+  process.threadCpuUsage = () => ({ user: nowMs * 1000, system: 0 });
+  process.cpuUsage = () => ({ user: (nowMs + (othersMs += 60_000)) * 1000, system: 0 });
   onTestFinished(() => {
     Reflect.deleteProperty(performance, 'now');
-    process.cpuUsage = cpuUsage;
+    Object.assign(process, { cpuUsage, threadCpuUsage });
   });
 }
 
@@ -46,9 +50,8 @@ test('a loop that fills a list is stopped before V8 ends the process', async () 
 });
 
 test('a loop with slow turns is stopped after few of them', async (context) => {
-  const service = await serviceOf(`import { pbkdf2Sync } from 'node:crypto';
-    for (let turn = 1; turn < 200; turn++) pbkdf2Sync('a', 'b', 30_000, 64, 'sha512');`);
-  hurry(context);
+  const service = await serviceOf(`for (let turn = 1; turn < 200; turn++);`);
+  hurry(context, 100);
   expect(() => running(service, { count: 1 }).simulation.runFor(10)).toThrow('has not ended');
 });
 

@@ -21,21 +21,20 @@ export class EndlessLoop extends Error {
 }
 
 interface Reading {
-  readonly realMs: number;
+  /** Of this thread alone. Real time also passes in a debugger, and on a busy machine. */
   readonly processorMs: number;
   readonly heapMb: number;
 }
 
 function read(): Reading {
-  const { user, system } = process.cpuUsage();
+  const { user, system } = process.threadCpuUsage();
   const heapMb = getHeapStatistics().used_heap_size / 1e6;
-  return { realMs: performance.now(), processorMs: (user + system) / 1000, heapMb };
+  return { processorMs: (user + system) / 1000, heapMb };
 }
 
 function reachedLimit(first: Reading, now: Reading): string | undefined {
   if (now.heapMb - first.heapMb > LIMIT_MB) return `it took ${LIMIT_MB} MB of memory`;
-  // Real time also passes in a debugger, and processor time in other threads.
-  const ms = Math.min(now.realMs - first.realMs, now.processorMs - first.processorMs);
+  const ms = now.processorMs - first.processorMs;
   return ms > LIMIT_MS ? `${LIMIT_MS / 1000} s of processor time` : undefined;
 }
 
