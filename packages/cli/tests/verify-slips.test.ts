@@ -28,14 +28,25 @@ test.each([
     `${ASKED}\n      async function settle() { await cluster.runFor(1); }\n      settle();`,
     'tests/index.ts:14 does not wait for settle',
   ],
+  [
+    'a run without a semicolon',
+    `${ASKED}\n      cluster.runFor(1)`,
+    'tests/index.ts:13 does not wait for runFor',
+  ],
+  [
+    'a run that is the body of a loop',
+    `${ASKED}\n      for (const ms of [1, 2]) ({ cluster }).cluster.runFor(ms);`,
+    'tests/index.ts:13 does not wait for runFor',
+  ],
 ])('verify names the line that lacks the await of %s', async (_, code, words) => {
   const { text, exitCode } = await verify(withTests(ASKED, code));
   expect(text).toContain(words);
   expect(exitCode).toBe(3);
 });
 
-test('verify accepts a run whose promise is returned, or waited for with others', async () => {
+test('verify accepts a run whose promise is returned or waited for with others, and a text', async () => {
   const code = `${ASKED}
+      const example = 'ask(); cluster.runFor(1);';
       const step = () =>
         cluster.runFor(1);
       await Promise.all([

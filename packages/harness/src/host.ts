@@ -8,6 +8,8 @@ export { contractOf, mistranslationOf, pictureOf } from './subject/load-subject.
 export { allowSources, importLabFile } from './subject/lab-file.ts';
 // The syntax of a contract, for starters in other languages.
 export { child, children, parse, type SyntaxNode } from './subject/syntax/syntax.ts';
+// To find a test that does not wait for its cluster.
+export { droppedCalls } from './subject/syntax/dropped-calls.ts';
 export { factoryOf } from './contract/given-node.ts';
 // For a host whose loops watch the time themselves.
 export { addCodeToLoops } from './reach/loops.ts';

@@ -6,17 +6,16 @@ import type { Lab } from '@netsplit/course';
 import { InputError } from '../errors.ts';
 import type { Terminal } from '../terminal/terminal.ts';
 
-const RUNS = ['runFor', 'runUntil'];
+const RUNS: ReadonlySet<string> = new Set(['runFor', 'runUntil']);
 
-/** A call that begins a statement. */
-const STATEMENT = /(?<=[;{}]\s+)(?:void )?(\w+\.)?(\w+)\(/g;
+const CALL_WITHOUT_AWAIT = /\b(?<!(?:await|return|function) [\w.]*)(\w+)\s*[(<]/g;
 
 const PUT_AWAIT =
   'Put await before the call. Without it, the test may pass here, and cannot be graded.';
 
 /** @throws {InputError} if a test of the lab lacks an `await` */
-export function expectAwaits({ name, dir }: Lab): void {
-  const lack = missingAwait(join(dir, 'tests'));
+export async function expectAwaits({ name, dir }: Lab): Promise<void> {
+  const lack = await missingAwait(join(dir, 'tests'));
   if (lack !== undefined) throw new InputError(`${name}: tests/${lack.sentence}`, PUT_AWAIT);
 }
 
@@ -25,56 +24,49 @@ export function expectAwaits({ name, dir }: Lab): void {
  *
  * @throws {InputError} for a run without its `await` in the jail. Other calls get a warning, because the folder may hold other scripts
  */
-export function checkHiddenAwaits(hidden: string, isJailed: boolean, terminal: Terminal): void {
-  const lack = missingAwait(hidden);
+export async function checkHiddenAwaits(
+  hidden: string,
+  isJailed: boolean,
+  terminal: Terminal,
+): Promise<void> {
+  const lack = await missingAwait(hidden);
   if (lack === undefined) return;
   const sentence = `In the hidden tests, ${lack.sentence}`;
-  if (isJailed && RUNS.includes(lack.called)) throw new InputError(sentence, PUT_AWAIT);
+  if (isJailed && lack.isRun) throw new InputError(sentence, PUT_AWAIT);
   terminal.aside(terminal.asideColours.yellow(`${sentence} ${PUT_AWAIT}`));
 }
 
-/**
- * Names the first statement in a folder that begins a run, or calls an async function of the tests, and does not wait. It reads the
- * text of the files, so it misses a promise that is kept in a variable.
- */
-function missingAwait(
+/** Names the first statement in a folder that begins a run, or calls an async function of the tests, and does not wait. It misses a promise that is kept in a variable. */
+async function missingAwait(
   folder: string,
-): { readonly sentence: string; readonly called: string } | undefined {
+): Promise<{ readonly sentence: string; readonly isRun: boolean } | undefined> {
+  const { droppedCalls } = await import('@netsplit/harness/host');
   const files = globSync('**/*.ts', { cwd: folder, exclude: ['**/node_modules', '**/*.test.ts'] })
     .toSorted()
-    .map((file) => ({ file, text: withoutComments(readFileSync(join(folder, file), 'utf8')) }));
-  const all = files.map(({ text }) => text).join('\n');
-  const namesOf = (pattern: RegExp) => new Set([...all.matchAll(pattern)].map(([, one]) => one));
-  const waiting = namesOf(/\b(?:async function |const (?=\w+ = async\b))(\w+)/g);
-  const others = namesOf(/(?:(?<!async )\bfunction|\bconst(?! \w+ = async\b)|\blet) (\w+)/g);
+    .map((file) => ({ file, text: readFileSync(join(folder, file), 'utf8') }));
+  const waiting = asyncFunctionsIn(files.map(({ text }) => text).join('\n'));
   for (const { file, text } of files) {
-    for (const { 1: owner, 2: called = '', index } of text.matchAll(STATEMENT)) {
-      const isAsync =
-        owner === undefined ? waiting.has(called) && !others.has(called) : RUNS.includes(called);
-      if (!isAsync || !endsAStatement(text, index)) continue;
-      const line = text.slice(0, index).split('\n').length;
-      return {
-        sentence: `${file.replaceAll('\\', '/')}:${line} does not wait for ${called}.`,
-        called,
-      };
-    }
+    // Parsing all tests of a large lab takes seconds.
+    const mayLack = text
+      .matchAll(CALL_WITHOUT_AWAIT)
+      .some(([, name = '']) => RUNS.has(name) || waiting.has(name));
+    if (!mayLack) continue;
+    const call = droppedCalls(text).find(({ name, isMethod }) =>
+      (isMethod ? RUNS : waiting).has(name),
+    );
+    if (call === undefined) continue;
+    return {
+      sentence: `${file.replaceAll('\\', '/')}:${call.line} does not wait for ${call.name}.`,
+      isRun: call.isMethod,
+    };
   }
   return undefined;
 }
 
-/** Keeps the lines, so that their numbers stay. */
-function withoutComments(text: string): string {
-  return text.replaceAll(/\/\*[^]*?\*\/|(?<![:'"`])\/\/.*/g, (comment) =>
-    comment.replaceAll(/[^\n]/g, ''),
+/** The names that are declared as async functions, and as nothing else. */
+function asyncFunctionsIn(text: string): ReadonlySet<string | undefined> {
+  const namesOf = (pattern: RegExp) => new Set(text.matchAll(pattern).map(([, name]) => name));
+  return namesOf(/\b(?:async function |const (?=\w+ = async\b))(\w+)/g).difference(
+    namesOf(/(?:(?<!async )\bfunction|\bconst(?! \w+ = async\b)|\blet) (\w+)/g),
   );
-}
-
-/** Whether a `;` follows the call that begins here. A declaration or a chain of promises goes on. */
-function endsAStatement(text: string, start: number): boolean {
-  let depth = 0;
-  for (let at = text.indexOf('(', start); at < text.length; at++) {
-    if (text[at] === '(') depth += 1;
-    if (text[at] === ')' && --depth === 0) return text[at + 1] === ';';
-  }
-  return false;
 }

@@ -78,7 +78,7 @@ export async function gradeTheClass(
   }
   const wanted = await roundOptions(lab, options, seeds, context);
   if (wanted.hidden !== undefined)
-    checkHiddenAwaits(wanted.hidden, wanted.host === 'jail', terminal);
+    await checkHiddenAwaits(wanted.hidden, wanted.host === 'jail', terminal);
   if (options.dryRun === true) return dryRun(paths, lab, wanted, options, context);
 
   const place = placeOf(options, desk.cwd);

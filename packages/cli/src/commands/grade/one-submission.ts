@@ -49,7 +49,8 @@ export async function gradeOne(options: OneOptions, context: Context): Promise<E
   const path = resolve(desk.cwd, one);
   if (!existsSync(path)) throw new InputError(`There is no ${one}.`);
   const { hidden } = options;
-  if (hidden !== undefined) checkHiddenAwaits(resolve(desk.cwd, hidden), !unsafeNoJail, terminal);
+  if (hidden !== undefined)
+    await checkHiddenAwaits(resolve(desk.cwd, hidden), !unsafeNoJail, terminal);
   const { bundleHidden, gradeSubmission, loadHidden, otherTestsCheck, passedOverWarning } =
     await import('@netsplit/grader');
   const brought =

@@ -102,7 +102,7 @@ async function verifyLab(lab: Lab, options: VerifyOptions): Promise<Verification
   const { seeds, runs, sample, catalogue, onStep, jobs = 1, onlyWatches } = options;
   const { listMutants, surveyMutants } = await import('@netsplit/harness');
   const tests = await loadTests(lab);
-  expectAwaits(lab);
+  await expectAwaits(lab);
   const mutants = await listMutants(lab.dir);
   const { stale, unloadable } = await surveyMutants(lab.dir);
   // The record is of the first seed only.
