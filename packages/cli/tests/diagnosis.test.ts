@@ -69,7 +69,7 @@ describe('netsplit test', () => {
     const lab = await mistaken();
     const { stdout } = await typed(lab, 'test');
     expect(stdout).toContain(
-      'This looks very much like a classic mistake (100 % alike: 6 of 6 failing tests the same)',
+      'This looks like a classic mistake (6 of 6 tests fail the same way with it)',
     );
     expect(stdout).toContain('· what was lost is not sent again');
     expect(stdout).toMatch(/read A Note on Distributed Computing \(1994\), 4\.3/);

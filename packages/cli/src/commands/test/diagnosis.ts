@@ -59,9 +59,7 @@ export function sayDiagnosis(
       ? 'a classic mistake'
       : `one of ${suspects.length} classic mistakes that fail alike`;
   terminal.say();
-  terminal.say(
-    yellow(bold(`This looks very much like ${which}`)) + ` ${dim(`(${evidence(first)})`)}`,
-  );
+  terminal.say(yellow(bold(`This looks like ${which}`)) + ` ${dim(`(${evidence(first)})`)}`);
   for (const { mistake, reading } of suspects) {
     terminal.say(wrap(`· ${mistake}`, terminal.columns, '  '));
     terminal.say(dim(wrap(`read ${cite(reading)}`, terminal.columns, '    ')));
@@ -78,8 +76,8 @@ function commonSentence({ kind, rule, tests, of, parts }: CommonFailure): string
     : `${most}${where} break the same rule: ${rule ?? ''}.`;
 }
 
-function evidence({ likeness, alike, otherwise, apart }: Suspect): string {
+/** Gives no percentage, which readers take for the chance that the name is right. */
+function evidence({ alike, otherwise, apart }: Suspect): string {
   const all = alike.length + otherwise.length + apart.length;
-  const same = `${alike.length} of ${all} failing tests the same`;
-  return `${Math.round(likeness * 100)} % alike: ${same}`;
+  return `${alike.length} of ${all} tests fail the same way with it`;
 }
