@@ -65,6 +65,17 @@ describe('a cluster property', () => {
     expect(busy.counterexample).toEqual(idle.counterexample);
   });
 
+  test('shrinks to the same case while other threads run tests', async () => {
+    const property = atMostOnce({ scene: underPartitions });
+    const alone = await failureOf(property, forgetful, 3);
+    let user = process.cpuUsage().user;
+    const usage = vi.spyOn(process, 'cpuUsage');
+    usage.mockImplementation(() => ({ user: (user += 20e6), system: 0 }));
+    onTestFinished(() => usage.mockRestore());
+    const beside = await failureOf(property, forgetful, 3);
+    expect(beside.counterexample).toEqual(alone.counterexample);
+  });
+
   test('shrinks a stall as far as a broken law', async () => {
     const oneShot = subjectOf({ client: OneShotClient, server: Server });
     const { violation, counterexample } = await failureOf(

@@ -11,7 +11,7 @@ const FEWEST_EVENTS = 300_000;
 const MOST_EVENTS = 900_000;
 const RUNS_OF_FIRST_LENGTH = 60;
 /**
- * Limits for slow code, which would be shrunk for minutes. CPU time does not depend on other processes. The limit of wall time is for
+ * Limits for slow code, which would be shrunk for minutes. CPU time does not depend on other threads or processes. The limit of wall time is for
  * nodes in another process.
  */
 const MOST_CPU_MS = 30_000;

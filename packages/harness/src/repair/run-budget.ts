@@ -1,4 +1,5 @@
 import { isHang } from '../contract/violation.ts';
+import { cpuMs } from '../subject/pauses.ts';
 import type { Subject } from '../subject/subject.ts';
 import { LabFailure } from '../testing/lab-failure.ts';
 import type { LabTest } from '../testing/lab-test.ts';
@@ -10,7 +11,6 @@ type Outcome = 'passed' | 'failed' | 'too long' | 'not run';
 /** Only slow handlers reach this limit before that of the events. */
 const MOST_MS = 10_000;
 
-const processorMs = (): number => process.cpuUsage().user / 1000;
 const wallMs = (): number => performance.now();
 
 /** Runs tests for their verdicts, until they have used up a number of events. With code in this process, a busy machine gets as far as an idle one. */
@@ -21,7 +21,7 @@ export class RunBudget {
 
   /** @param isRemote the handlers use the processor time of another process, so the wall time counts instead */
   constructor(events: number, isRemote = false) {
-    this.#nowMs = isRemote ? wallMs : processorMs;
+    this.#nowMs = isRemote ? wallMs : cpuMs;
     this.#untilMs = this.#nowMs() + MOST_MS;
     this.#eventsLeft = events;
   }

@@ -8,9 +8,9 @@ const ENOUGH_CPU_MS = 1000;
 /** How many guarded calls of this thread were overdue, by their reason. */
 const overdue = { paused: 0, busy: 0 };
 
-/** The processor time that this process has taken. */
+/** The processor time that this thread has taken. Other threads may run other tests meanwhile. */
 export function cpuMs(): number {
-  const { user, system } = process.cpuUsage();
+  const { user, system } = process.threadCpuUsage();
   return (user + system) / 1000;
 }
 
