@@ -64,6 +64,15 @@ describe('the picture of a run', () => {
     expect(picture).not.toContain('\u0000');
   });
 
+  it('names the seed of the test, which repeats the run, and not that of its cluster', () => {
+    const origin = { kind: 'test', test: 'A5', seed: 7 };
+    const trace = new TraceLines(['n1'], { seed: '123456', origin }).read();
+    for (const picture of [renderSvg(trace), renderLatencyPlot(trace)]) {
+      expect(picture).toContain('seed 7');
+      expect(picture).not.toContain('123456');
+    }
+  });
+
   it('breaks a long sentence of a violation into lines', () => {
     const message = `${'word '.repeat(60)}end`;
     const trace = new TraceLines(['n1'])

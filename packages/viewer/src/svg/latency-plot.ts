@@ -5,6 +5,7 @@ import {
   type Trace,
   type TraceWindow,
 } from '@netsplit/simulator/trace';
+import { seedWords } from '../model/run-name.ts';
 import { element, escape, points } from './markup.ts';
 import { linearScale, logarithmicScale, type Scale } from './scale.ts';
 import { STYLE } from './style.ts';
@@ -41,7 +42,7 @@ export function renderLatencyPlot(trace: Trace, window: TraceWindow = {}): strin
   const height = bottom + AXIS;
   const hidden = all.length - rows.length;
   const aside = [
-    `seed ${trace.header.seed}`,
+    seedWords(trace.header),
     ...(axis.isLogarithmic ? ['logarithmic axis'] : []),
     ...(hidden > 0 ? [`${hidden} rarer kinds are not shown`] : []),
   ].join('  ·  ');

@@ -3,6 +3,7 @@ import { NONE } from '../model/columns.ts';
 import { Geometry, roomForNames } from '../model/geometry.ts';
 import { placeLabels, withChosen } from '../model/label-places.ts';
 import { RunModel } from '../model/run-model.ts';
+import { seedWords } from '../model/run-name.ts';
 import { pointOf, sceneOf, type Scene } from '../model/scene.ts';
 import { axisLayer, faultLayer, labelLayer, laneLayer, messageLayer } from './layers.ts';
 import { captionLines, captions, LINE, wrapped } from './captions.ts';
@@ -182,10 +183,10 @@ function names({ model, geometry }: Scene): string {
 }
 
 function heading(trace: Trace, leftOut: number, hiddenNodes: number): string {
-  const { lab, subject, seed } = trace.header;
+  const { lab, subject } = trace.header;
   const aside = [
     subject,
-    `seed ${seed}`,
+    seedWords(trace.header),
     leftOut > 0 ? `${leftOut} events are not shown` : undefined,
     hiddenNodes > 0 ? `${hiddenNodes} nodes are not shown` : undefined,
   ];
@@ -195,7 +196,7 @@ function heading(trace: Trace, leftOut: number, hiddenNodes: number): string {
 }
 
 function titleOf({ header, violations }: Trace): string {
-  const run = `A run of ${header.lab ?? 'a cluster'} with seed ${header.seed}`;
+  const run = `A run of ${header.lab ?? 'a cluster'} with ${seedWords(header)}`;
   const [violation] = violations;
   if (violation === undefined) return run;
   return `${run}, which ${violation.isTitle === true ? 'fails' : 'violates'}: ${violation.rule}`;
