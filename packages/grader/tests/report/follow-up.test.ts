@@ -17,13 +17,13 @@ test.for([
   ],
   [
     'Rust',
-    'warning: unused\nerror[E0425]: cannot find value\n --> node.rs:3:5',
-    'error[E0425]: cannot find value',
+    'warning: unused\n --> node.rs:1:1\nerror[E0425]: cannot find value\n --> node.rs:3:5',
+    'node.rs:3: error[E0425]: cannot find value',
   ],
   [
     'Python',
     '*** Error compiling\n  File "node.py", line 1\nSyntaxError: invalid syntax',
-    'SyntaxError: invalid syntax',
+    'node.py:1: SyntaxError: invalid syntax',
   ],
   ['a build of Go', 'go: cannot find main module', 'go: cannot find main module'],
 ])('follow-up.csv has the first error of %s', ([, output, cause]) => {
@@ -34,7 +34,9 @@ test.for([
 
 test('follow-up.csv has the error with which a program ended at its start', () => {
   const message = `The program ended at its start.\nTraceback:\n  File "node.py", line 6\nModuleNotFoundError: No module named 'session'`;
-  expect(whyIfAllFail('not-loaded', () => message)).toContain("No module named 'session'");
+  expect(whyIfAllFail('not-loaded', () => message)).toContain(
+    "node.py:6: ModuleNotFoundError: No module named 'session'",
+  );
 });
 
 test('follow-up.csv suspects the starter unless all tests fail by one error', () => {
