@@ -103,3 +103,15 @@ test('--diagnose says why a small lab gets no names', async () => {
   const { text } = await verify(lab, '--diagnose', '--mistakes', '0');
   expect(text).toContain('A mistake is named only if 5 tests fail alike');
 });
+
+test('verify names a part whose tests give no points', async () => {
+  const lab = new LoneLab();
+  const manifest = JSON.parse(lab.read('lab.json'));
+  manifest.tests[1].points = 0;
+  lab.write('lab.json', JSON.stringify(manifest));
+  const { text, exitCode } = await verify(lab);
+  expect(text.match(/! the tests of part \w+ give no points/g)).toEqual([
+    '! the tests of part B give no points',
+  ]);
+  expect(exitCode).toBe(0);
+});

@@ -11,8 +11,16 @@ export async function remarksOn(lab: Lab, catalogue: Catalogue): Promise<readonl
   return [
     ...unknownSections(lab, catalogue),
     ...(await unknownWorks(lab, catalogue)),
+    ...partsWithoutPoints(lab),
     ...unformattedFiles(lab),
   ];
+}
+
+/** Without a rubric, a gradebook gives the same score for such a part, solved or not. */
+function partsWithoutPoints({ manifest: { parts, tests } }: Lab): readonly string[] {
+  return parts
+    .filter(({ id }) => !tests.some(({ part, points }) => part === id && points > 0))
+    .map(({ id }) => `the tests of part ${id} give no points in lab.json`);
 }
 
 /** Students read these ids in reports. */
