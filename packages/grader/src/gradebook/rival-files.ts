@@ -1,6 +1,6 @@
 import { basename } from 'node:path';
 import type { HandIn } from '../class/records.ts';
-import { ARCHIVE, numberedName } from '../intake/kinds.ts';
+import { ARCHIVE, numberedName, OTHER_ARCHIVE } from '../intake/kinds.ts';
 
 const INDEX = /(^|_)index\.ts$/i;
 
@@ -9,6 +9,6 @@ export function rivalFiles({ submission, files = [] }: HandIn): readonly string[
   if (submission === '' || !files.some((file) => INDEX.test(basename(file)))) return [];
   return files.filter((file) => {
     const { name, number } = numberedName(basename(file));
-    return ARCHIVE.test(name) || (number > 0 && INDEX.test(name));
+    return ARCHIVE.test(name) || OTHER_ARCHIVE.test(name) || (number > 0 && INDEX.test(name));
   });
 }

@@ -144,6 +144,7 @@ async function solutionIn(found: Found, state: IntakeState, depth: number): Prom
   // A repository may contain unrelated archives.
   if (own !== undefined && (own.layout !== 'src' || found.archives.length === 0)) return own;
   const packed: { submission: Submission; path: string }[] = [];
+  const unread: string[] = [];
   for (const archive of depth < MOST_DEEP ? found.archives : []) {
     state.archives += 1;
     if (state.archives > MOST_ARCHIVES) {
@@ -162,6 +163,7 @@ async function solutionIn(found: Found, state: IntakeState, depth: number): Prom
       packed.push({ submission, path: archive.path });
     } catch (error) {
       if (!(error instanceof IntakeRefused)) throw error;
+      if (error.code === 'not-an-archive' || error.code === 'damaged') unread.push(archive.path);
       // Prefer a more specific reason than a missing index.ts.
       if (own === undefined && (refused === undefined || !(error.code === 'missing-file')))
         refused = error;
@@ -176,10 +178,7 @@ async function solutionIn(found: Found, state: IntakeState, depth: number): Prom
     const differing = packed.filter(({ submission }) => submission.hash !== own.hash);
     const other = differing.find((one) => withManifest.includes(one));
     if (other === undefined)
-      return passingOver(
-        own,
-        differing.map(({ path }) => path),
-      );
+      return passingOver(own, [...differing.map(({ path }) => path), ...unread]);
     throw new IntakeRefused(
       'several',
       `The submission holds ${shownName(other.path)} and different files beside it: hand in only one of them.`,

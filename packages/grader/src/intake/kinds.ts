@@ -1,6 +1,9 @@
 /** Extensions of archives. */
 export const ARCHIVE = /\.(zip|tar|tgz|tar\.gz)$/i;
 
+/** Extensions of archives that cannot be read. */
+export const OTHER_ARCHIVE = /\.(rar|7z|bz2|xz)$/i;
+
 /** Unsupported archives, and other files that students hand in by mistake, by their first bytes: names may be wrong. */
 const OTHERS: readonly (readonly [begins: string, what: string])[] = [
   ['Rar!', 'a RAR archive'],

@@ -46,12 +46,24 @@ function rivalsIn({ files }: Found, solution: SolutionFolder): readonly FoundFil
   const used = new Set(own.filter(({ path }) => isMain(path) || isImported(path)));
   const exported = new Set([...used].flatMap(exportsOf));
   const texts = new Set([...used].map(textOf));
-  // A copy of the course or of a lab has many files with these names.
-  return (solution.layout === 'src' ? files : own)
+  return placesOfWork(files, solution)
     .filter((file) => !used.has(file) && mayBeWork(file.path))
     .slice(0, MOST_SCANNED)
     .filter((file) => exportsOf(file).some((name) => exported.has(name)))
     .filter((file) => !texts.has(textOf(file)));
+}
+
+/** Other labs, and a lab's own solutions and given code, have classes of the same names. */
+function placesOfWork(
+  files: readonly FoundFile[],
+  { folder, layout }: SolutionFolder,
+): readonly FoundFile[] {
+  if (layout === 'src') return files;
+  const labFolder = posix.dirname(folder);
+  // Copies begin with the same name: `raft (2)`, `src-final`.
+  const near = files.filter(({ path }) => path.startsWith(labFolder));
+  if (!near.some(({ path }) => path === `${labFolder}/contract.ts`)) return near;
+  return near.filter(({ path }) => /^[^/]*\/src/.test(path.slice(labFolder.length)));
 }
 
 const textOf = ({ content }: FoundFile): string => content.toString().replaceAll('\r\n', '\n');

@@ -7,7 +7,7 @@ import { book, handIn, verdicts } from './a-class.ts';
 const classWith = (...files: string[]) =>
   book({ handIns: [handIn('ada', { files })], verdicts: verdicts('hash-of-ada', ['B1']) });
 
-it.each(['in/final.zip', 'in/lab_ada_index(1).ts'])(
+it.each(['in/final.zip', 'in/src.rar', 'in/lab_ada_index(1).ts'])(
   '%s beside index.ts is not called graded',
   (file) => {
     const all = classWith('in/lab_ada_index.ts', file);

@@ -376,6 +376,19 @@ test.each([
   [{ 'index.ts': STARTED, 'new/index.ts': WORKED }, ['new/index.ts']],
   [{ 'index.ts': `import './base';\n${WORKED}`, 'base/index.ts': STARTED }, undefined],
   [{ 'index.ts': WORKED, 'dist/index.d.ts': STARTED }, undefined],
+  [{ 'raft/src/index.ts': STARTED, 'raft/index.ts': WORKED }, ['raft/index.ts']],
+  [{ 'raft/src/index.ts': STARTED, 'raft (2)/src/index.ts': WORKED }, ['raft (2)/src/index.ts']],
+  [{ 'raft/src/index.ts': STARTED, 'paxos/src/index.ts': WORKED }, undefined],
+  [
+    {
+      'labs/raft/contract.ts': '',
+      'labs/raft/solution/index.ts': WORKED,
+      'labs/raft/src/index.ts': STARTED,
+      'labs/raft/src-final/index.ts': WORKED,
+    },
+    ['labs/raft/src-final/index.ts'],
+  ],
+  [{ 'index.ts': STARTED, 'src.rar': 'Rar!', 'cut.zip': 'PK' }, ['cut.zip', 'src.rar']],
 ])('an unused file with other code for the same class is named: %j', async (files, named) => {
   expect((await takeIn(desk.write(files), 'raft')).passedOver).toEqual(named);
 });
