@@ -1,10 +1,13 @@
 import { isoOf, readTime } from '../intake/written-time.ts';
 
 /** The expected form of a time. Without its zone, a time would depend on the machine. */
-export const INSTANT_EXPECTED = 'expected a time with its zone, as "2026-10-05T23:59+02:00"';
+const INSTANT_EXPECTED = 'expected a time with its zone, as "2026-10-05T23:59+02:00"';
 
 /** Spreadsheets count days from 1900, so these are the years 2009 to 2064. As hours, they would be more than four years. */
 export const DATE_AS_NUMBER: RegExp = /^[45]\d{4}([.,]\d+)?$/;
+
+/** In `10/11/12`, each number may be the year. */
+const SHORT_YEAR = /^\s*\d\d?([-/.])\d\d?\1\d\d(?!\d)/;
 
 /** Milliseconds since 1970; undefined if the text is no time. */
 export function instantMs(text: string): number | undefined {
@@ -24,9 +27,9 @@ export function instantProblem(text: string, timeZone: string | undefined): stri
     case 'no-time':
       if (DATE_AS_NUMBER.test(text))
         return 'a spreadsheet may have turned a date into this number: format the column as dates, or write "2026-10-05T23:59"';
-      return isDate(text)
-        ? `the date has no time of day: write "${text.trim()} 23:59"`
-        : INSTANT_EXPECTED;
+      if (isDate(text)) return `the date has no time of day: write "${text.trim()} 23:59"`;
+      if (SHORT_YEAR.test(text)) return 'the year needs four digits, as in "2026-10-05T23:59"';
+      return 'expected a time, as "2026-10-05T23:59+02:00"';
   }
 }
 

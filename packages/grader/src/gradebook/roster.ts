@@ -81,8 +81,10 @@ export function parseRoster(
   if (unused.length > 0 && unused.length < MOST_UNUSED_REPORTED) {
     note(`not used: ${unused.map((title) => `"${title}"`).join(', ')}`);
   }
-  for (const { title, meant } of misnamed)
-    note(`"${title}" is not used; to use it, call it "${meant}"`);
+  for (const { title, meant } of misnamed) {
+    const unit = meant === 'extension' ? '. A number there means hours: write days as "2 d"' : '';
+    note(`"${title}" is not used; to use it, call it "${meant}"${unit}`);
+  }
   if (columns.includes('sectionOrGroup')) {
     const title = head.cells[columns.indexOf('sectionOrGroup')] ?? '';
     note(
@@ -265,10 +267,11 @@ function studentOf(
     const why = instantProblem(cells.extension, timeZone) ?? '';
     complain('extension', `${why}; or hours, as "48"; found "${cells.extension}"`);
   }
-  if (DATE_AS_NUMBER.test(plainNumber(cells.extension ?? ''))) {
+  const dateLike = whyLikeADate(plainNumber(cells.extension ?? ''));
+  if (dateLike !== undefined) {
     complain(
       'extension',
-      `a spreadsheet may have turned a date into this number: write the date as "2026-10-05T23:59", or hours with their unit, as "48 h"; found "${cells.extension}"`,
+      `${dateLike}: write the date as "2026-10-05T23:59", or hours with their unit, as "48 h"; found "${cells.extension}"`,
     );
   }
   const student = {
@@ -284,6 +287,11 @@ function studentOf(
   return Object.fromEntries(
     Object.entries(student).filter(([, value]) => value !== undefined),
   ) as unknown as Student;
+}
+
+function whyLikeADate(number: string): string | undefined {
+  if (DATE_AS_NUMBER.test(number)) return 'a spreadsheet may have turned a date into this number';
+  return /^\d{8}$/.test(number) ? 'this number looks like a date' : undefined;
 }
 
 function extensionOf(text: string, timeZone: string | undefined): Extension | undefined {

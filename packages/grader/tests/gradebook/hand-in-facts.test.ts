@@ -209,3 +209,12 @@ it.each([
   const text = `${head}\n${participant},Ada Lovelace,ada@uni.example,,2026-10-05T22:10Z`;
   expect(parseHandInFacts('times.csv', text)).toMatchObject([{ name: 'ada@uni.example' }]);
 });
+
+it.each([
+  ['10/22/26 21:00', 'the year needs four digits'],
+  ['20.10.26, 21:00', 'the year needs four digits'],
+  ['tomorrow', 'expected a time, as'],
+])('the refusal of the time %s does not blame a zone that the rubric has', (time, why) => {
+  const table = `student;handed in\nada;${time}`;
+  expect(() => parseHandInFacts('times.csv', table, { timeZone: 'UTC' })).toThrow(why);
+});

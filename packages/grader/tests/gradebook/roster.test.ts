@@ -66,7 +66,9 @@ describe('a roster', () => {
       const notes: string[] = [];
       const text = `Student,ID,SIS Login ID,Browser extension (7),${title}\nAda,1,ada,5,48`;
       parseRoster('roster.csv', text, { onNote: (note) => notes.push(note) });
-      expect(notes).toEqual([`roster.csv: "${title}" is not used; to use it, call it "extension"`]);
+      expect(notes).toEqual([
+        `roster.csv: "${title}" is not used; to use it, call it "extension". A number there means hours: write days as "2 d"`,
+      ]);
     },
   );
 
@@ -201,4 +203,10 @@ describe('a hand-in', () => {
     ]);
     expect(unclaimed).toEqual([]);
   });
+});
+
+it('a date without separators is no number of hours', () => {
+  expect(() => parseRoster('roster.csv', 'student,extension\nada,20261022')).toThrow(
+    'this number looks like a date',
+  );
 });

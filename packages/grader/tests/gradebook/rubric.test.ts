@@ -14,7 +14,7 @@ describe('a rubric', () => {
     [{ part: {} }, '"part" is an unknown field; is it misspelled?'],
     [{ tests: { A1: { points: -1 } } }, 'tests.A1.points: expected points of 0 or more, found -1'],
     [{ dueAt: '2026-10-05' }, 'dueAt: the date has no time of day: write "2026-10-05 23:59"'],
-    [{ dueAt: 'Friday' }, 'dueAt: expected a time with its zone, as "2026-10-05T23:59+02:00"'],
+    [{ dueAt: 'Friday' }, 'dueAt: expected a time, as "2026-10-05T23:59+02:00"'],
     [{ late: { kind: 'days', allowance: 3 } }, 'late: needs a due date: add dueAt'],
     [
       { opensAt: '2026-10-06T00:00Z', dueAt: '2026-10-05T00:00Z' },
