@@ -2,12 +2,13 @@ import { basename } from 'node:path';
 import type { HandIn } from '../class/records.ts';
 import { attribute } from '../gradebook/attribution.ts';
 import type { Gradebook } from '../gradebook/gradebook.ts';
-import { points as rounded, pointsText, sumOf } from '../gradebook/points.ts';
+import { inPoints, points as rounded, pointsText, sumOf } from '../gradebook/points.ts';
 import { rivalFiles } from '../gradebook/rival-files.ts';
 import type { Student } from '../gradebook/roster.ts';
 import type { StudentGrade } from '../gradebook/student-grade.ts';
 import { keyOf } from '../gradebook/student-index.ts';
 import { passedOverWarning } from '../intake/passed-over.ts';
+import { classTimeDoubts } from './class-time-doubts.ts';
 import { csvLine } from './csv.ts';
 import { doubtfulHandIns } from './doubtful-hand-ins.ts';
 import { whyNoScore } from './imported-score.ts';
@@ -30,6 +31,7 @@ export interface FollowUp {
 /** Students who have no final score, no row for Moodle, or a score that may not reflect their work. */
 export function followUps(book: Book): readonly FollowUp[] {
   const waitingFileOf = waitingFiles(book.unclaimed ?? []);
+  const classTimeDoubtOf = classTimeDoubts(book.students);
   const reassigned = reassignedFiles(book.students, book.unclaimed ?? []);
   const without = new Map(moodleRows(book).leftOut.map(({ student, why }) => [student, why]));
   const withoutFeedback = new Set(lackingFeedback(book));
@@ -46,6 +48,7 @@ export function followUps(book: Book): readonly FollowUp[] {
       passedOver(grade),
       lackOfTime(grade),
       ...timeDoubts(grade, book.rubric),
+      classTimeDoubtOf(grade),
       ...doubtfulHandIns(grade, book.rubric, hasScoreSet(student, book)),
       waitingFileOf(grade),
       reassigned.get(student),
@@ -65,8 +68,8 @@ export function followUps(book: Book): readonly FollowUp[] {
 /** No starter fails in these ways. */
 const ERRORS: readonly string[] = ['threw', 'protocol', 'exit', 'memory', 'flood'];
 
-function reasonOf(grade: StudentGrade, { rubric }: Pick<Gradebook, 'rubric'>): string | undefined {
-  const noScore = whyNoScore(grade, rubric);
+function reasonOf(grade: StudentGrade, book: Book): string | undefined {
+  const noScore = whyNoScore(grade, book.rubric);
   const problem = whyUnrunInOneLine(grade);
   if (noScore !== undefined)
     return noScore === problem ? `${problem} (no score)` : `${noScore}: no score`;
@@ -76,6 +79,11 @@ function reasonOf(grade: StudentGrade, { rubric }: Pick<Gradebook, 'rubric'>): s
   const most = Math.max(...grade.attempts.map(({ points }) => points));
   const better = most > grade.points ? `; another hand-in would earn ${pointsText(most)}` : '';
   if (problem !== undefined) return `${problem} (${score}${better})`;
+  const penalty = grade.lines.find(({ kind }) => kind === 'late')?.points ?? 0;
+  if (grade.points === 0 && penalty < 0 && !hasScoreSet(grade.student, book)) {
+    const { days } = grade.attempt.lateness;
+    return `${days} ${days === 1 ? 'day' : 'days'} late, which takes all ${inPoints(-penalty)}${better}`;
+  }
   const ofLatest = grade.attempts.findLast(({ lateness }) => !lateness.isClosed)?.handIn.problem;
   if (ofLatest !== undefined) return `an earlier hand-in counts. ${ofLatest} (${score})`;
   const verdicts = grade.tests.map(({ verdict }) => verdict);

@@ -19,7 +19,7 @@ export function timeDoubts(grade: StudentGrade, rubric: Rubric): readonly string
     unusedExtraTime(grade, rubric),
     unusedExtension(attempts),
     earlyExtension(grade, last, rubric),
-    unusedLateMark(last) ?? changedTime(last, earlier, rubric),
+    unusedLateMark(last) ?? changedTime(last, earlier, rubric) ?? missingLateMark(last),
     changedLateMark(last),
     sharedTime(last, earlier) ?? timeOfLater(last, attempts.slice(earlier.length + 1)),
     sameCodeEarlier(last, earlier),
@@ -65,6 +65,14 @@ function earlyExtension(
 function unusedLateMark({ handIn, lateness: { due, lateMs, days } }: Attempt): string | undefined {
   return handIn.isLate === true && due !== undefined && lateMs === undefined && days === 0
     ? 'Canvas marks it as late, but it may be within the grace or an extension, so it counts as in time. Write its time into times.csv'
+    : undefined;
+}
+
+/** The same code again is no new hand-in, so the table may have the time of a later upload. */
+function missingLateMark({ handIn, lateness }: Attempt): string | undefined {
+  const isUnmarked = handIn.who?.canvasId !== undefined && handIn.isLate !== true;
+  return isUnmarked && lateness.days > 0
+    ? `counts as late by its time ${handIn.handedInAt}, but Canvas did not mark this upload as late. If the same code was uploaded again, write the first time into the table`
     : undefined;
 }
 

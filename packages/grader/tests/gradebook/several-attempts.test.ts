@@ -13,6 +13,7 @@ const rubric = {
 const IN_TIME = '2026-10-30T10:00:00.000Z';
 const LATE = '2026-11-01T10:00:00.000Z';
 const ANN = { id: '901', name: 'Ann Lee', login: 'alee7', email: 'al@uni.example' };
+const BO = { id: 'bo', name: 'Bo Diaz', email: 'bo@uni.example' };
 
 const graded = (input: Parameters<typeof book>[0]): Gradebook =>
   book({ roster: [ANN], verdicts: VERDICTS, rubric, ...input });
@@ -137,6 +138,58 @@ describe('follow-up.csv names a student', () => {
       whyOf(graded({ handIns: [upload(first, 1, 'right'), upload(20, 2, 'wrong')] }));
     expect(why(30)).toContain('hand-in 1 is a later upload on Canvas');
     expect(why(10)).toBe('');
+  });
+
+  test.each([
+    [{}, 'but Canvas did not mark this upload as late'],
+    [{ isLate: true }, /^$/],
+    [{ who: undefined }, /^$/],
+  ])('whose upload on Canvas is late only by the table: %j', (more, words) => {
+    const upload = { submission: 'right', who: { canvasId: '7', name: 'leeann' }, ...more };
+    const [roster, handIns] = [[{ ...ANN, canvasId: '7' }], [handIn('alee7', upload)]];
+    const why = (handedInAt: string) =>
+      whyOf(graded({ roster, handIns, facts: [{ name: 'alee7', handedInAt }] }));
+    expect(why(LATE)).toMatch(words);
+    expect(why(IN_TIME)).toBe('');
+  });
+
+  test('who is late with a submission that is in time for a partner on Gradescope', () => {
+    const bo = { ...BO, extension: { kind: 'longer', ms: 9e7 } } as const;
+    const why = (folderOfBo: string, group?: string) => {
+      const common = { submission: 'right', handedInAt: LATE, who: {} };
+      const handIns = [
+        handIn('alee7', { ...common, path: 'in/submission_2' }),
+        handIn('bo', { ...common, path: `in/${folderOfBo}` }),
+      ];
+      const roster = [ANN, bo].map((one) => ({ ...one, ...(group && { group }) }));
+      return followUps(graded({ roster, handIns })).map((one) => `${one.student.id} ${one.why}`);
+    };
+    expect(why('submission_2')).toEqual([
+      expect.stringContaining('901 counts as late, but bo handed it in with them'),
+    ]);
+    expect(why('submission_3')).toEqual([]);
+    expect(why('submission_2', 'pair')).toEqual([]);
+  });
+
+  test('whose time has left Moodle’s worksheet', () => {
+    const who = { moodleParticipant: '5', name: 'Ann Lee' };
+    const roster = [ANN, BO];
+    const handIns = [
+      handIn('Ann Lee', { submission: 'right', who, listedTimes: [IN_TIME] }),
+      handIn('bo', { submission: 'right' }),
+    ];
+    const why = (...names: string[]) => {
+      const facts = names.map((name) => ({ name, handedInAt: IN_TIME }));
+      return whyOf(graded({ roster, handIns, facts }));
+    };
+    expect(why('bo')).toContain('may have removed it on Moodle');
+    expect(why('bo', 'alee7')).toBe('');
+    expect(why()).toBe('');
+  });
+
+  test('who loses all points by being late', () => {
+    const handIns = [handIn('alee7', { submission: 'right', handedInAt: '2026-11-10T10:00:00Z' })];
+    expect(whyOf(graded({ handIns }))).toBe('10 days late, which takes all 6 points');
   });
 
   test('whose late mark has changed on Canvas', () => {
