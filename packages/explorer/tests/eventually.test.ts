@@ -170,3 +170,22 @@ describe('the search of random graphs', () => {
     );
   });
 });
+
+test('random walks that find an escape give one reason for their end', () => {
+  const { bound, properties } = explore(
+    {
+      name: 'one step',
+      initialStates: () => [0],
+      actions: () => ['step'],
+      next: (state: number) => (state === 0 ? 1 : undefined),
+      properties: [
+        { kind: 'always', name: 'small', holds: (state: number) => state < 2 },
+        { kind: 'eventually', name: 'two', holds: (state: number) => state === 2 },
+      ],
+    },
+    { strategy: 'random', seed: 1 },
+  );
+  expect(bound).toBe('walks');
+  expect(properties.map(({ verdict }) => verdict)).toEqual(['unknown', 'violated']);
+  expect(properties[0]?.why).toBe('random walks visit only some of the states');
+});

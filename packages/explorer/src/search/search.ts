@@ -201,7 +201,7 @@ export class Search<State, Action> {
 
   #whyUnknown(): string {
     const { bound, violated } = this.#reach;
-    if (violated || this.#escapes.size > 0)
+    if (violated || (bound === undefined && this.#escapes.size > 0))
       return 'the search ended at a violation of another property';
     return bound === undefined ? 'the search has not finished' : UNKNOWN_BECAUSE[bound];
   }
