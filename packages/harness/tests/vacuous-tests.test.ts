@@ -237,6 +237,10 @@ test.each<[string, () => unknown]>([
     'insideHandlers has no effect',
     () => exploreReporters({ ticks: 0, outputs: [], faults: { insideHandlers: true } }),
   ],
+  [
+    'splits has no effect',
+    () => exploreReporters({ ticks: 0, outputs: [], faults: { splits: 2 } }),
+  ],
   ...[
     class Lease extends Store {
       isOver = (): boolean => Date.now() > 0;

@@ -15,7 +15,7 @@ import { PropertyChecks } from './property-checks.ts';
 import { keepRow, type ReachedRow, rowAt } from './reached-rows.ts';
 import { RowReader } from './row-reader.ts';
 import { type Rules, rulesOf } from './rules.ts';
-import { type FoundMove, type Move, Successors } from './successors.ts';
+import { type FoundMove, type Move, type Start, Successors } from './successors.ts';
 import { SecondThread } from './thread/second-thread.ts';
 import type { Transitions } from './transitions.ts';
 import { actionText, stateText } from './action-text.ts';
@@ -39,6 +39,7 @@ export class ClusterSpace implements Space<ClusterState, ClusterAction> {
   readonly #from: ReachedRow | undefined;
   /** The number of values that an earlier search has stored and verified. */
   readonly #inherited: number;
+  #starts: readonly Start[] = [];
   #thread: SecondThread | undefined;
 
   /**
@@ -108,9 +109,14 @@ export class ClusterSpace implements Space<ClusterState, ClusterAction> {
   initial(found: Found): void {
     if (this.#from !== undefined) return found(NO_ACTION, this.#from.row);
     const unborn = this.#cluster.nodes.map((_, at) => this.#transitions.unborn(at));
-    for (const words of this.#successors.started(unborn)) {
-      found(NO_ACTION, { words, length: words.length, hash: hashOf(words, words.length) });
-    }
+    this.#starts = this.#successors.started(unborn);
+    for (const { words } of this.#starts) found(NO_ACTION, rowOf(words));
+  }
+
+  /** The draws with which the nodes start into this state, which begins a run of this space. */
+  startChoices(state: ClusterState): readonly number[] {
+    const { row } = rowAt({ state });
+    return this.#starts.find(({ words }) => isSameRow(rowOf(words), row))?.choices ?? [];
   }
 
   successors(row: Row, found: Found): void {
@@ -192,6 +198,10 @@ export class ClusterSpace implements Space<ClusterState, ClusterAction> {
         found(number, next, move);
     });
   }
+}
+
+function rowOf(words: Int32Array): Row {
+  return { words, length: words.length, hash: hashOf(words, words.length) };
 }
 
 const BUDGETS = ['drops', 'duplicates', 'crashes'] as const;

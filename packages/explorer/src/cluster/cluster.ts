@@ -190,6 +190,8 @@ export type ClusterAction =
       /** The node restarts in the same step. */
       readonly startsAgain?: true;
       readonly choices?: readonly number[];
+      /** A further crash ends that start. */
+      readonly crashAfter?: number;
     }
   | { readonly kind: 'cut'; readonly partition: readonly (readonly NodeId[])[] }
   | { readonly kind: 'heal' }

@@ -1,5 +1,5 @@
 import type { Bound, SearchOptions } from '../search/options.ts';
-import type { Progress, Run, SearchResult } from '../search/result.ts';
+import type { Progress, PropertyResult, Run, SearchResult } from '../search/result.ts';
 import { Search } from '../search/search.ts';
 import { canHappen } from './can-happen.ts';
 import type { ClusterAction, ClusterState, ExploredCluster, NodesUsed } from './cluster.ts';
@@ -7,6 +7,10 @@ import { ClusterSpace } from './cluster-space.ts';
 
 /** The result of exploring a cluster. */
 export interface ClusterResult extends SearchResult<ClusterState, ClusterAction> {
+  readonly properties: readonly (PropertyResult<ClusterState, ClusterAction> & {
+    /** The draws of the nodes' first starts in `run`, as indexes in `draws`. Absent if all take the first one. */
+    readonly startChoices?: readonly number[];
+  })[];
   /** The number of handlers that were run to learn the nodes' behaviour. */
   readonly handlerRuns: number;
   /** With `secondThreadAfter`: the number of states whose successors the second thread computed. It depends on the machine's load. */
@@ -93,8 +97,14 @@ function resultOf(
   result: SearchResult<ClusterState, ClusterAction>,
 ): ClusterResult {
   const { handlerRuns, expandedAhead, hasMergedOrders, hasShownIgnoredMessages } = space;
+  const properties = result.properties.map((property) => {
+    const first = property.run?.steps[0]?.state;
+    const startChoices = first === undefined ? [] : space.startChoices(first);
+    return startChoices.some((choice) => choice > 0) ? { ...property, startChoices } : property;
+  });
   return {
     ...result,
+    properties,
     handlerRuns,
     ...(expandedAhead > 0 && { expandedAhead }),
     ...(hasMergedOrders && { hasMergedOrders }),

@@ -30,6 +30,12 @@ export interface Move {
 /** Receives the number of a step, the row after it, and the step. Both objects change after the call. */
 export type FoundMove = (action: number, row: Row, move: Readonly<Move>) => void;
 
+/** The words of an initial row, and the draws that lead to it. */
+export interface Start {
+  readonly words: Int32Array;
+  readonly choices: readonly number[];
+}
+
 const NONE = -1;
 const NOTHING_SEEN: readonly number[] = [];
 
@@ -50,19 +56,20 @@ export class Successors {
     this.#next = new NextRow(rules, behaviour);
   }
 
-  /** The words of the rows after all nodes have started in order. Random draws can lead to several. */
-  started(unborn: readonly number[]): Int32Array[] {
+  /** The rows after all nodes have started in order. Random draws can lead to several. */
+  started(unborn: readonly number[]): readonly Start[] {
     const first = new Int32Array(this.#next.messages);
     first.set(unborn);
-    let rows: Int32Array[] = [first];
+    let rows: Start[] = [{ words: first, choices: [] }];
     for (const [at, part] of unborn.entries()) {
-      rows = rows.flatMap((words) =>
+      rows = rows.flatMap(({ words, choices }) =>
         this.#behaviour
           .outcomes(part, this.#rules.start, 0)
           .filter(({ crashAfter }) => crashAfter === undefined)
           .map((outcome) => {
             this.#apply({ words, length: words.length, hash: 0 }, at, outcome, NONE, Infinity);
-            return this.#next.row.words.slice(0, this.#next.row.length);
+            const after = this.#next.row.words.slice(0, this.#next.row.length);
+            return { words: after, choices: [...choices, ...outcome.choices] };
           }),
       );
     }
@@ -128,7 +135,7 @@ export class Successors {
     if (this.#apply(row, to, outcome, network === 'set' ? NONE : at)) {
       this.#report('deliver', to, message, outcome);
     }
-    if (network === 'set' || outcome.crashAfter !== undefined) return;
+    if (network === 'set') return;
     if (usedOf(row.words[this.#next.budgets] as number, 'duplicates') >= duplicates) return;
     if (!this.#apply(row, to, outcome, NONE)) return;
     this.#next.use('duplicates');
@@ -194,11 +201,13 @@ export class Successors {
     this.#report('crash', at);
   }
 
-  /** A crash and the following start as one step. */
+  /** A crash and the following start as one step. A further crash may end that start. */
   #restart(row: Row, used: number, at: number, down: number): void {
-    const { start } = this.#rules;
+    const { start, crashes } = this.#rules;
+    const mayCrashAgain = usedOf(used, 'crashes') + 1 < crashes;
     for (const outcome of this.#behaviour.outcomes(down, start, usedOf(used, 'ticks'))) {
-      if (outcome.crashAfter !== undefined || !this.#apply(row, at, outcome, NONE)) continue;
+      if (outcome.crashAfter !== undefined && !mayCrashAgain) continue;
+      if (!this.#apply(row, at, outcome, NONE)) continue;
       this.#next.use('crashes');
       this.#report('restart', at, start, outcome);
     }

@@ -1,7 +1,7 @@
 import type { ExploredCluster, NodesUsed } from '@netsplit/explorer';
 import { warnOnce } from '@netsplit/simulator/parts';
 
-/** Warns if an exploration may have passed only because it hides outputs from its properties, or lacks time or crashes. */
+/** Warns if an exploration may have passed only because it hides outputs from its properties, or lacks time or faults. */
 export function warnOfBlindSpots(
   {
     outputs,
@@ -14,6 +14,9 @@ export function warnOfBlindSpots(
 ): void {
   if (faults?.insideHandlers === true && (faults.crashes ?? 0) === 0) {
     warnOnce('insideHandlers has no effect in this exploration: give crashes, too');
+  }
+  if ((faults?.splits ?? 0) > 0 && (faults?.partitions ?? []).length === 0) {
+    warnOnce('splits has no effect in this exploration: give partitions, too');
   }
   if (used === undefined) return;
   if (used.hasReadClock && (ticks ?? 0) > 0 && tickMs === undefined) {

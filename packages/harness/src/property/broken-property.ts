@@ -34,11 +34,15 @@ export async function playBroken<P extends Protocol>(
   {
     violates,
     properties = [],
-  }: { readonly violates: string; readonly properties?: Exploration['properties'] },
+    advice = properties.find(({ name }) => name === broken.name)?.advice,
+  }: {
+    readonly violates: string;
+    readonly properties?: Exploration['properties'];
+    readonly advice?: string;
+  },
 ): Promise<never> {
   const steps = stepsOf(broken);
   const { cluster, ticks } = await play(subject, played, broken);
-  const advice = properties.find(({ name }) => name === broken.name)?.advice;
   const at = {
     event: cluster.eventCount,
     atMs: cluster.nowMs,
@@ -56,11 +60,13 @@ export async function playBroken<P extends Protocol>(
 
 async function play<P extends Protocol>(
   subject: Subject<P>,
-  { nodes, network, requests = [], tickMs, draws, seed }: PlayedCluster<P>,
+  played: PlayedCluster<P>,
   broken: BrokenProperty,
 ): Promise<{ readonly cluster: Cluster<P>; readonly ticks: readonly Tick[] }> {
+  const { nodes, network, tickMs, draws, seed } = played;
   const scheduler = new ManualScheduler();
-  const inputs = seed === AS_SEARCHED ? new SearchedInputs(draws, tickMs) : undefined;
+  const inputs =
+    seed === AS_SEARCHED ? new SearchedInputs(draws, tickMs, broken.startChoices) : undefined;
   const cluster = subject.cluster({
     nodes,
     network: { delayMs: 0, fifo: network === 'fifo' },
@@ -74,8 +80,7 @@ async function play<P extends Protocol>(
     cluster,
     scheduler,
     network === 'set' ? withCopies(steps) : steps,
-    requests,
-    tickMs,
+    played,
     (action) => {
       if (action.kind === 'tick') ticks.push({ afterEvent: cluster.eventCount, ms: tickMs ?? 1 });
       inputs?.begin(action);
@@ -100,14 +105,15 @@ export async function recordBroken(
   cluster: PlayedCluster,
   broken: BrokenProperty,
 ): Promise<string> {
-  const { nodes, requests, network, tickMs, draws } = cluster;
-  const { kind, name, why, run } = broken;
+  const { nodes, requests, network, tickMs, draws, faults } = cluster;
+  const { kind, name, why, run, startChoices } = broken;
   const played = {
     nodes,
     requests,
     network,
     tickMs,
     draws,
+    ...(faults?.disk !== undefined && { faults: { disk: faults.disk } }),
     seed: AS_SEARCHED,
   };
   const origin: Origin = {
@@ -118,6 +124,7 @@ export async function recordBroken(
       kind,
       name,
       why,
+      startChoices,
       ...(run === undefined
         ? {}
         : {

@@ -137,12 +137,20 @@ async function exploreAll<P extends Protocol>(
     }
     // Without shrinking, the caller wants only the verdict, or a cluster that can go on by hand.
     const seed = options.playedSeed ?? (options.shrink === false ? options.seed : AS_SEARCHED);
+    // A student cannot raise the limit of a lab's test.
+    const mayBeHidden =
+      broken.kind === 'sometimes' && bound === 'messages' && subject.lab === NO_LAB;
     await playBroken(subject, { ...spec.explore, seed }, broken as BrokenProperty, {
       violates: spec.violates,
       properties: spec.explore.properties,
+      ...(mayBeHidden && { advice: beyondTheLimit(spec.explore) }),
     });
   });
   return { ...session.report(), ...(seen === undefined ? {} : { explored: seen }) };
+}
+
+function beyondTheLimit({ messages }: Pick<Exploration, 'messages'>): string {
+  return `The search left out the states with more messages under way than ${messages}, and this may happen only there. Raise "messages". If it still fails, find the code that should make this happen.`;
 }
 
 /** Whether the code passes the scene in virtual time. */

@@ -21,6 +21,8 @@ export interface BrokenProperty {
   readonly kind: Property<ClusterState>['kind'];
   readonly name: string;
   readonly why?: string;
+  /** The draws of the nodes' first starts, as indexes in `draws`. Default: the first of them. */
+  readonly startChoices?: readonly number[];
   readonly run?: {
     readonly steps: readonly { readonly action?: ClusterAction; readonly state?: ClusterState }[];
     readonly loopsTo?: number;
@@ -32,4 +34,7 @@ export interface BrokenProperty {
 export type PlayedCluster<P extends Protocol = Protocol> = Pick<
   Exploration<P>,
   'nodes' | 'requests' | 'network' | 'tickMs' | 'draws'
-> & { readonly seed?: number | string };
+> & {
+  readonly faults?: Pick<NonNullable<Exploration['faults']>, 'disk'>;
+  readonly seed?: number | string;
+};

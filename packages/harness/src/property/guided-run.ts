@@ -2,8 +2,10 @@ import type { ClusterAction } from '@netsplit/explorer';
 import { nameOf, type Fault, type ManualScheduler, type NodeId } from '@netsplit/simulator';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { Protocol } from '../contract/contract.ts';
+import type { PlayedCluster } from './exploration.ts';
 
 type Pending = ReturnType<ManualScheduler['pending']>[number];
+type Crash = Extract<Fault, { readonly kind: 'crash' }>;
 type Steps = readonly { readonly action?: ClusterAction }[];
 
 /** Virtual time of each step, because an explored run has no times. The step of a longer timer takes longer. */
@@ -14,15 +16,15 @@ const STEP_MS = 10_000;
  *
  * If the cluster replays a recording, the recording chooses the events. This then only repeats the times, requests and faults.
  *
- * @param tickMs given if the nodes compare times. A tick then takes this long, and any other step only until its event is due
+ * With `tickMs`, a tick takes that long, and any other step only until its event is due.
+ *
  * @param onStep called before each step
  */
 export async function playOut<P extends Protocol>(
   cluster: Cluster<P>,
   scheduler: ManualScheduler,
   steps: Steps,
-  requests: readonly { readonly node: NodeId; readonly request: P['request'] }[],
-  tickMs?: number,
+  { requests = [], tickMs, faults }: PlayedCluster<P>,
   onStep?: (action: ClusterAction) => void,
 ): Promise<void> {
   let eventsPlayed = 0;
@@ -62,7 +64,13 @@ export async function playOut<P extends Protocol>(
     if (!hasFired && leftMs > STEP_MS) await cluster.runFor(leftMs - 1);
   };
 
-  const restartNode = async (node: NodeId): Promise<void> => {
+  const crash = (node: NodeId, when: Pick<Crash, 'afterEffects' | 'evenIfDown'> = {}) => {
+    const disk = faults?.disk === undefined ? {} : { disk: faults.disk };
+    return injectFault({ kind: 'crash', atMs: cluster.nowMs, node, ...when, ...disk });
+  };
+
+  const restartNode = async (node: NodeId, afterEffects: number | undefined): Promise<void> => {
+    if (afterEffects !== undefined) await crash(node, { afterEffects, evenIfDown: true });
     await injectFault({ kind: 'restart', atMs: cluster.nowMs, node });
     await choose((event) => event.kind === 'start' && isAt(event, node));
   };
@@ -74,14 +82,9 @@ export async function playOut<P extends Protocol>(
     if (action === undefined) continue;
     onStep?.(action);
     const atMs = cluster.nowMs;
-    if ('crashAfter' in action && action.crashAfter !== undefined) {
-      await injectFault({
-        kind: 'crash',
-        atMs,
-        node: nodeOf(action),
-        afterEffects: action.crashAfter,
-      });
-    }
+    const isStart = action.kind === 'start' || action.kind === 'crash';
+    if (!isStart && 'crashAfter' in action && action.crashAfter !== undefined)
+      await crash(nodeOf(action), { afterEffects: action.crashAfter });
     switch (action.kind) {
       case 'deliver':
       case 'duplicate':
@@ -114,11 +117,11 @@ export async function playOut<P extends Protocol>(
         break;
       }
       case 'start':
-        await restartNode(action.node);
+        await restartNode(action.node, action.crashAfter);
         break;
       case 'crash':
-        await injectFault({ kind: 'crash', atMs, node: action.node });
-        if (action.startsAgain) await restartNode(action.node);
+        await crash(action.node);
+        if (action.startsAgain) await restartNode(action.node, action.crashAfter);
         break;
       case 'cut':
         await injectFault({

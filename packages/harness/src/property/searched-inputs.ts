@@ -6,9 +6,11 @@ export class SearchedInputs implements NodeInputs {
   readonly #draws: readonly number[];
   readonly #tickMs: number;
   #ticks = 0;
-  #choices: number[] = [];
+  #choices: number[];
 
-  constructor(draws: readonly number[] = [], tickMs = 1) {
+  /** @param startChoices the draws of the nodes' first starts, as indexes in `draws` */
+  constructor(draws: readonly number[] = [], tickMs = 1, startChoices: readonly number[] = []) {
+    this.#choices = [...startChoices];
     this.#draws = draws;
     this.#tickMs = tickMs;
   }
@@ -23,7 +25,6 @@ export class SearchedInputs implements NodeInputs {
     return this.#ticks * this.#tickMs;
   }
 
-  /** A run does not name the choices of the nodes' first start, so they get the first of `draws`. */
   draw(): number {
     const draw = this.#draws[this.#choices.shift() ?? 0] ?? 0;
     return Math.min(0xffff_ffff, Math.floor(draw * 0x1_0000_0000));
