@@ -24,14 +24,31 @@ export function oddityOf(
     if (!roles.includes(nodes[node])) {
       return `${place} goes to ${node}, whose role is ${nodes[node]}, and not ${either(roles)}`;
     }
-    const difference = differenceFrom(
-      request,
-      alike.map((one) => one.request),
-      `${place}.request`,
-    );
+    const requests = alike.map((one) => one.request);
+    const difference =
+      differenceFrom(request, requests, `${place}.request`) ??
+      oddNumberIn(request, requests, `${place}.request`);
     if (difference !== undefined) return difference;
   }
   return lackingNodes(nodes, samples);
+}
+
+/** The samples do not show how large a number may be, but they show its sign, and whether it is whole. */
+function oddNumberIn(
+  request: unknown,
+  samples: readonly unknown[],
+  place: string,
+): string | undefined {
+  for (const [field, value] of fieldsOf(request)) {
+    if (typeof value !== 'number') continue;
+    const theirs = samples
+      .map((one) => fieldsOf(one).get(field))
+      .filter((one) => typeof one === 'number');
+    const found = `${place}.${field} is ${value}, and theirs are`;
+    if (value < 0 && theirs.every((one) => one >= 0)) return `${found} never negative`;
+    if (!Number.isInteger(value) && theirs.every(Number.isInteger)) return `${found} whole numbers`;
+  }
+  return undefined;
 }
 
 function lackingNodes(
