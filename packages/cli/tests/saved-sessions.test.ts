@@ -133,6 +133,13 @@ describe('sessions that a student saved', () => {
     expect((await typed(lab, 'submit', 'echo')).stdout).not.toContain('saved session');
   });
 
+  test('that failed are named although no test has passed', async () => {
+    const lab = labWithSlowFailure();
+    await typed(lab, 'test', '--session', '--repeat', '100');
+    for (const command of ['course', 'submit'])
+      expect((await typed(lab, command, 'echo')).stdout).toContain('saved session slow failed');
+  });
+
   test('that failed stay failed if their file is damaged', async () => {
     const lab = labWithSlowFailure();
     await typed(lab, 'test', '--repeat', '100');

@@ -75,3 +75,11 @@ test('submit packs code with type errors, and counts them', async () => {
   expect(stdout).toContain('Type errors: 1.');
   expect(exitCode).toBe(0);
 });
+
+test('submit says that grading skips a node_modules in src', async () => {
+  const lab = new LoneLab();
+  lab.solve();
+  expect((await typed(lab, 'submit', '.')).stdout).not.toContain('node_modules');
+  lab.write('src/node_modules/pause.ts', 'export const PAUSE_MS = 50;');
+  expect((await typed(lab, 'submit', '.')).stdout).toContain('Grading skips src/node_modules');
+});

@@ -26,7 +26,7 @@ export interface SolvedOn {
 }
 
 /**
- * The evidence for a lab's solved tests. Undefined if none is solved.
+ * The evidence for a lab's solved tests. Undefined if none is solved, and no saved session has failed.
  *
  * @param testsHash the hash of the lab's tests and given code as they are now
  * @param sessions the names of the saved sessions that still exist
@@ -42,16 +42,19 @@ export function solvedOn(
     const verdict = verdicts[id];
     return verdict?.status === 'passed' ? [{ test: id, verdict }] : [];
   });
+  const failedSessions = (progress.labs[lab.name]?.failedSessions ?? []).filter(({ name }) =>
+    sessions.includes(name),
+  );
   const [first] = solved;
-  if (first === undefined) return undefined;
+  if (first === undefined) {
+    if (failedSessions.length === 0) return undefined;
+    return { failedSessions, solved: 0, seeds: [], failedOn: [], isMixed: false };
+  }
   const passedOn = solved.map(({ verdict }) => new Set(seedsThat(verdict, 'passed')));
   const outdated = solved
     // A result without a hash is that of an earlier version, whose labs had fewer tests.
     .filter(({ verdict }) => testsHash !== undefined && verdict.testsHash !== testsHash)
     .map(({ test }) => test);
-  const failedSessions = (progress.labs[lab.name]?.failedSessions ?? []).filter(({ name }) =>
-    sessions.includes(name),
-  );
   return {
     ...(outdated.length > 0 && { outdated }),
     ...(failedSessions.length > 0 && { failedSessions }),

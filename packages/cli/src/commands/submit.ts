@@ -111,7 +111,7 @@ async function submit(name: string, options: SubmitOptions, context: Context): P
   terminal.say(`  receipt  ${desk.shown(receiptFile)}`);
   terminal.say(`  sha256   ${packed.sha256}`);
   for (const warning of program === undefined
-    ? typeScriptWarnings(lab, desk)
+    ? typeScriptWarnings(lab, packed.manifest.files, desk)
     : await fileWarnings(program))
     terminal.say(yellow(warning));
   if (loaded.problem !== undefined) {
@@ -132,8 +132,8 @@ async function submit(name: string, options: SubmitOptions, context: Context): P
     const untested = of - tested.length;
     const verdict = `${passing.length} of ${of} tests passed with this code${untested === 0 ? '' : `, and ${untested} ${untested === 1 ? 'was' : 'were'} not run`}.`;
     terminal.say(passing.length < of ? yellow(verdict) : verdict);
-    for (const doubt of doubts) terminal.say(yellow(doubt));
   }
+  for (const doubt of doubts) terminal.say(yellow(doubt));
   if (typeErrors.length > 0) {
     const found = `Type errors: ${typeErrors.length}. They cost no points, but may show a mistake: npx netsplit test ${typed}`;
     terminal.say(yellow(found));

@@ -23,11 +23,21 @@ export function refuseForgottenProgram(lab: Lab, desk: Desk): void {
 }
 
 /** Warns of TypeScript that is not the code that its student tested last, and of changes to given files. */
-export function typeScriptWarnings(lab: Lab, desk: Desk): readonly string[] {
+export function typeScriptWarnings(
+  lab: Lab,
+  files: readonly { readonly path: string }[],
+  desk: Desk,
+): readonly string[] {
   const program = lastProgram(lab, desk.progressOf(lab).read());
   const source = program && sourceOf(program, desk.cwd);
   const changed = changedGivenFiles(lab);
+  const skipped = files.flatMap(({ path }) => /^.*?\/node_modules(?=\/)/.exec(path) ?? []);
   return [
+    ...skipped
+      .slice(0, 1)
+      .map(
+        (folder) => `Grading skips ${folder}. If your code imports from there, rename that folder.`,
+      ),
     ...(source === undefined
       ? []
       : [
