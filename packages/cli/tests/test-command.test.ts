@@ -311,9 +311,24 @@ describe('a lab is called solved', () => {
     lab.write('sessions/damaged.json', '{}');
     expect.soft((await typed(lab, 'test')).stdout).not.toContain('is solved');
     lab.remove('sessions');
-    await typed(lab, 'test', 'A1', '--seed', '3', '--max-events', '1');
+    const progress = JSON.parse(lab.read('.netsplit/progress.json'));
+    progress.labs.echo.tests.A1.seeds[3] = { status: 'failed', runs: 1 };
+    lab.write('.netsplit/progress.json', JSON.stringify(progress));
     expect.soft((await typed(lab, 'test')).stdout).not.toContain('is solved');
     expect((await typed(lab, 'submit', '.')).stdout).toContain('A1 fails on seed 3');
+    expect(await asked(lab, 'hint', 'echo')).toMatchObject({ test: 'A1' });
+  });
+
+  test('also after a lowered limit on events has stopped code that passes', async () => {
+    const lab = new LoneLab();
+    lab.solve();
+    await typed(lab, 'test');
+    for (const seed of ['1', '3'])
+      expect((await typed(lab, 'test', 'A1', '--seed', seed, '--max-events', '1')).exitCode).toBe(
+        1,
+      );
+    expect((await typed(lab)).stdout).toContain('Every test of every lab passes');
+    expect((await typed(lab, 'submit', '.')).stdout).not.toContain('fails');
   });
 
   test('not after its code has changed', async () => {

@@ -109,9 +109,13 @@ async function nextTest({ lab, part }: Target, { desk }: Context): Promise<LabTe
   const hasAsked = (ids: readonly string[] = []): boolean =>
     asked.some(({ id }) => ids.includes(id));
   const named = `For a hint all the same, name the test: npx netsplit hint ${lab.name} ${lab.manifest.tests[0]?.id ?? ''}`;
-  const isOutdated = hasAsked(solvedToday(lab, progress)?.outdated);
-  if (!isOutdated && !hasAsked(await passedOnOtherCode(lab, progress)))
+  const { outdated, failedOn = [] } = solvedToday(lab, progress) ?? {};
+  const isOutdated = hasAsked(outdated);
+  if (!isOutdated && !hasAsked(await passedOnOtherCode(lab, progress))) {
+    const shaky = asked.find(({ id }) => failedOn.some(({ test }) => test === id));
+    if (shaky !== undefined) return shaky;
     throw new UsageError(`${tests} passes already.`, named);
+  }
   throw new UsageError(
     `${tests} has passed, but ${isOutdated ? 'the lab' : 'your code'} has changed since: ${testCommand(lab, { desk })}`,
     named,

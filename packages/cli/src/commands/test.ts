@@ -84,7 +84,11 @@ export function define(command: Command, context: Context, finish: Finish): void
     )
     .option('--skip <ids>', 'leave out these tests, parts or saved sessions: B14,C', together)
     .option('--session [name]', 'only your saved sessions, or the one of this name')
-    .option('-r, --runs <n>', 'cases that a property draws (default 100)', wholeNumber('--runs', 1))
+    .option(
+      '-r, --runs <n>',
+      'cases that a property draws (default 100); more if a situation that it needs has not come',
+      wholeNumber('--runs', 1),
+    )
     .addOption(
       new Option(
         '-f, --faults <set>',

@@ -131,7 +131,7 @@ export async function* runSession(
     const test = order[piece];
     if (test === undefined || carried === undefined) continue;
     const result = fromSent(carried, test);
-    if (keep)
+    if (keep && !isStoppedThoughSolved(result, session, desk))
       keepVerdict(
         result,
         { ...session, effort: effortOf(result, session, DEFAULT_RUNS) },
@@ -195,6 +195,23 @@ function progressLine(
     drawn = performance.now();
     terminal.status(`  ${id} ${title} (${place}): ${runs} of ${of} ${unit}`);
   };
+}
+
+/** A limit that the user has lowered says nothing against code that has passed with the test's own. */
+function isStoppedThoughSolved(
+  { id, failure, isOverLimit }: TestResult,
+  { lab, subject, maxEvents }: TestSession,
+  desk: Desk,
+): boolean {
+  const violation = failure?.violation;
+  const isStopped = violation?.kind === 'runaway' && violation.limit === 'events';
+  if (maxEvents === undefined || !isStopped || isOverLimit === true) return false;
+  const earlier = desk.progressOf(lab).read().labs[lab.name]?.tests[id];
+  return (
+    earlier?.status === 'passed' &&
+    earlier.isEased !== true &&
+    earlier.codeHash === subject.codeHash
+  );
 }
 
 /** Stores a verdict right after its test, so that it is not lost when the command is stopped. */
