@@ -69,7 +69,13 @@ test.each([
   ['A1', 'process', "this.tick('act');", '', /p1 was asked to act, and that event has 0 outputs/],
   ['B1', 'endpoint', "this.output('delivered', { from, text });", '', /at #4 arrived at #10/],
   ['B2', 'endpoint', 'this.unconfirmed.set(to, waiting);', '', /fired at #9, and p1 sent nothing/],
-  ['B2', 'endpoint', 'left.length === 0', 'true', /its timer has to run for as long as any text/],
+  [
+    'B2',
+    'endpoint',
+    'left.length === 0',
+    'true',
+    /cancelled its timer[^]*cancel the timer only when no text is left/,
+  ],
   [
     'B4',
     'endpoint',
@@ -226,7 +232,7 @@ test.each([
   ['B5', 'later-retries-come-too-early', /10 ms after the previous attempt/],
   ['C1', 'most-peers-will-do', /A majority is not enough/],
   ['C11', 'a-request-forgets-what-was-heard', /Keep what you have heard/],
-  ['D2', 'sends-only-what-changed', /carries the whole vector/],
+  ['D2', 'sends-only-what-changed', /send the whole vector: an earlier message may be late/],
   ['F2', 'sends-the-wall', /its message carries \(50, 5\)/],
   ['G5', 'stops-at-a-closed-channel', /the snapshot 'two' has nothing/],
   ['G10', 'snapshot-expires', /p2's timer slow fired/],

@@ -26,6 +26,20 @@ test.each<readonly [id: string, says: string, edit: Edit]>([
   ['C2', 'no new request of any process', ['contender.ts', 'this.removeFirstOf(from);', '']],
   ['C3', 'forgotten what it had heard', ['contender.ts', LEAVE, `${LEAVE} this.heard.clear();`]],
   [
+    'C3',
+    'seems to be gone from the queue',
+    [
+      'contender.ts',
+      'this.respond(',
+      'this.queue = this.queue.filter(({ process }) => process !== this.id); this.respond(',
+    ],
+  ],
+  [
+    'D6',
+    'counts that broadcast too',
+    ['causal-process.ts', 'transmitToAll({ vector,', 'transmitToAll({ vector: this.delivered,'],
+  ],
+  [
     'D6',
     'stopped looking too soon',
     [

@@ -32,8 +32,7 @@ type Check = (run: BroadcastRun) => BroadcastVerdict;
 const NUMBERING =
   "In output('delivered', { from, number, text }), `from` is the process that made the broadcast: keep it with each broadcast that waits. `number` counts the broadcasts of that process alone: 1 for its first, 2 for its second. It counts no other events, and is not the time of a clock.";
 
-const OUT_OF_TURN =
-  'Look at the order in which you deliver: the broadcasts of one sender come in the order in which it made them, and none is left out. The links keep that order, but an earlier broadcast may still wait here: with vectors, the entry of the sender has to be exactly 1 more than yours. Compare times as numbers: as texts, 10 comes before 2.';
+const OUT_OF_TURN = `Look at the order in which you deliver: the broadcasts of one sender come in the order in which it made them, and none is left out. The links keep that order, but an earlier broadcast may still wait here: with vectors, the entry of the sender has to be exactly 1 more than yours. Compare times as numbers: as texts, 10 comes before 2. If the order is right, look at the output. ${NUMBERING}`;
 
 const NOT_ITS_TEXT =
   'That process never broadcast this text. Keep the sender and the text with each broadcast that waits, and output those: not the sender or the text of the message that has just arrived.';
@@ -88,9 +87,7 @@ class Log {
     const wasBroadcast = this.acts.some(
       (one) => one.kind === 'requested' && one.node === from && one.request.text === text,
     );
-    return wasBroadcast
-      ? `${OUT_OF_TURN} If the order is right, look at the output. ${NUMBERING}`
-      : NOT_ITS_TEXT;
+    return wasBroadcast ? OUT_OF_TURN : NOT_ITS_TEXT;
   }
 
   /** Advice for the delivery that was added last, if it has a new number and the text of an earlier delivery. */
@@ -123,26 +120,35 @@ function nameOf(from: NodeId, number: number): string {
 /**
  * An invariant that runs these checks after every delivery.
  * @param whyOutOfOrder finds the cause if one of `checks` fails
+ * @param whyWrongNumber finds the cause if a process delivers a text under a number that is not its own
  */
 export function broadcastInvariant<P extends Broadcasting>(
   rule: string,
   checks: readonly Check[],
   whyOutOfOrder: (cluster: Cluster<P>) => StallCause<P> | undefined,
+  whyWrongNumber?: (cluster: Cluster<P>) => StallCause<P> | undefined,
 ): Invariant<P> {
   return invariant<P>(rule, (report, cluster) => {
     const log = new Log();
     return (act) => {
       const length = log.events.length;
       const untrue = log.add(act as Act<Broadcasting>);
-      if (untrue !== undefined) report(untrue, act, log.adviceFor(act as Act<Broadcasting>));
+      if (untrue !== undefined) {
+        const advice = log.adviceFor(act as Act<Broadcasting>);
+        const cause = advice === OUT_OF_TURN ? whyWrongNumber?.(cluster) : undefined;
+        if (cause === undefined) report(untrue, act, advice);
+        else report(`${untrue}. ${cause.sentence}`, act, cause.advice);
+      }
       if (log.events.length === length || act.kind !== 'output') return;
       const run = { processes: cluster.nodes, events: log.events };
       for (const check of [checkNoCreation, checkNoDuplication, ...checks]) {
         const verdict = check(run);
         if (verdict.verdict !== 'violated') continue;
-        const cause = checks.includes(check) ? whyOutOfOrder(cluster) : undefined;
         const repeat =
           check === checkNoCreation ? log.adviceOnRepeat(act as Act<Broadcasting>) : undefined;
+        const isWrongNumber = check === checkNoCreation && repeat === undefined;
+        const whyViolated = checks.includes(check) ? whyOutOfOrder : undefined;
+        const cause = (isWrongNumber ? whyWrongNumber : whyViolated)?.(cluster);
         if (cause === undefined) report(verdict.why, act, repeat ?? OWN_ADVICE.get(check));
         else report(`${verdict.why}. ${cause.sentence}`, act, cause.advice);
       }

@@ -10,7 +10,7 @@ import {
 import type { NodeId } from '@netsplit/simulator';
 import type { FifoLinks } from '../contract.ts';
 import { arrivedInItsTurn, refusedAndCounted, whatBecameOf } from './causes/first-attempt.ts';
-import { pausesTooLong, whatRetriesCarry } from './causes/retries.ts';
+import { noTimerAfterAReply, pausesTooLong, whatRetriesCarry } from './causes/retries.ts';
 
 const EQUAL_TEXTS =
   'Two requests may have the same text, and each is delivered. Only the number tells a copy from a new text. Deliver the number that is due, and no other.';
@@ -169,7 +169,8 @@ export function whyUndelivered(cluster: Cluster<FifoLinks>): StallCause<FifoLink
     const fate =
       whatBecameOf(cluster, requested, dueSince, hasStopped) ??
       whatRetriesCarry(cluster, requested, requests, dueSince) ??
-      pausesTooLong(cluster, requested);
+      pausesTooLong(cluster, requested) ??
+      noTimerAfterAReply(cluster, requested);
     const advice = fate?.advice ?? (hasStopped ? whenStopped : COMPARE_THE_NUMBERS);
     return {
       sentence: fate === undefined ? sentence : `${missing}. ${fate.sentence}`,

@@ -44,6 +44,7 @@ export const causalOrder: Invariant<CausalBroadcast> = {
     'a broadcast is delivered after all that may have caused it',
     [checkFifoOrder, checkCausalOrder],
     (cluster) => ownNotDelivered(cluster) ?? wrongVector(cluster) ?? ignoredEntry(cluster),
+    wrongVector,
   ),
   advice:
     'Compare the vector of the broadcast with what this process had delivered: of its sender, all earlier broadcasts; of every other process, as many as the vector says. A missing entry is 0, and entries are compared as numbers. If something is missing, the broadcast waits. Raise an entry only when you deliver a broadcast of that process: do not merge a vector when it arrives, and count no receipts.',

@@ -113,7 +113,7 @@ function adviceFor(
   );
 }
 
-/** Tells a wrong message from a receipt that is counted for the sender, and from a message that is ignored. */
+/** Tells a wrong message from a receipt that is counted for the sender, and from the ways to merge wrongly. */
 function whyWrongAtAReceipt(
   cluster: Cluster<VectorClocks>,
   { event, node, data }: VectorStamped,
@@ -129,14 +129,28 @@ function whyWrongAtAReceipt(
   // Code that ignores the types may send a message of another shape.
   const carried = (receipt.message as Partial<VectorMessage> | null)?.vector;
   if (carried !== undefined && text(carried) !== text(sending.data.vector)) {
-    return `The message of #${sending.event} carries ${text(carried)}, and its sending has ${text(sending.data.vector)}. Count the sending first, and then send the whole vector.`;
+    return `The message of #${sending.event} carries ${text(carried)}, and its sending has ${text(sending.data.vector)}. Count the sending first, and then send the whole vector: an earlier message may be late or lost.`;
   }
   const before =
     stamped.findLast((act) => act.node === node && act.event < event)?.data.vector ?? {};
-  const own = (one: Vector): number => one[node] ?? 0;
+  const entry = (one: Vector, name: NodeId): number => one[name] ?? 0;
+  const sent = sending.data.vector;
+  const others = cluster.nodes.filter((name) => name !== node);
+  const isMadeBy = (combine: (own: number, told: number) => number): boolean =>
+    others.every((name) => entry(vector, name) === combine(entry(before, name), entry(sent, name)));
+  if (isMadeBy(Math.max)) {
+    return `The receiver merged by the rule, but the sending at #${sending.event} had a wrong vector already: ${text(sent)}. Follow the events of ${sending.node} back to the first wrong one.`;
+  }
+  if (isMadeBy((own, told) => own + told)) {
+    return `The entries of the other processes are the sums of ${text(before)} and the message's ${text(sent)}. Both vectors count the same events, so merge takes the greater number for each name.`;
+  }
   const { from } = receipt;
-  if (own(vector) === own(before) && (vector[from] ?? 0) === (right[from] ?? 0) + 1) {
-    return 'A receipt is an event of the receiver. Count it in the entry of this.id, not in that of the sender.';
+  if (entry(vector, from) === entry(right, from) + 1) {
+    return `The entry of the sender ${from} is 1 too great. A receipt is an event of the receiver. Count it in the entry of this.id, not in that of the sender.`;
+  }
+  const lowered = others.find((name) => entry(vector, name) < entry(before, name));
+  if (lowered !== undefined) {
+    return `The entry of ${lowered} went down from ${entry(before, lowered)} to ${entry(vector, lowered)}. The receiver keeps what it knew, and takes the greater number for every name, for the sender's entry too: a late message has an old one.`;
   }
   if (text({ ...vector, [node]: 0 }) !== text({ ...before, [node]: 0 })) return undefined;
   return 'The receipt has taken nothing from the message. Merge first, and store the result: merge returns a new vector. It has the greater number for every name in either vector, and a missing entry is 0. Then count the receipt, and output.';

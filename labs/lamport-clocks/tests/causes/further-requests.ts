@@ -1,9 +1,11 @@
 // Part C: explains why a process does not enter although it may, by runs in which further requests reach it.
 
-import type { Cluster, StallCause } from '@netsplit/harness';
+import type { Cluster, OutputAct, StallCause } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Mutex } from '../../contract.ts';
 import { whyNotServed } from './not-served.ts';
+
+type Entry = OutputAct<Mutex, 'entered'>;
 
 /** Long enough for a request and its acknowledgements, also if heartbeats stand for them. */
 const ANSWERED_MS = 300;
@@ -20,22 +22,23 @@ export async function whatLetsItIn(
   const stalled = scene();
   await stalled.runFor(forMs);
   if (stalled.operations.every(({ answered }) => answered)) return undefined;
-  const node = whyNotServed(stalled)?.mayEnter;
+  const waiting = whyNotServed(stalled)?.mayEnter;
   const left = stalled.outputs('left').at(-1);
-  if (node === undefined || left === undefined) return undefined;
+  if (waiting === undefined || left === undefined) return undefined;
+  const { node, time } = waiting;
 
-  const entryAfter = async (asked: readonly NodeId[]): Promise<NodeId | undefined> => {
+  const entryAfter = async (asked: readonly NodeId[]): Promise<Entry | undefined> => {
     const cluster = scene();
     await cluster.runFor(forMs);
     for (const one of asked) cluster.request(one, { kind: 'use', forMs: 1 });
     await cluster.runFor(ANSWERED_MS);
-    return cluster.outputs('entered')[stalled.outputs('entered').length]?.node;
+    return cluster.outputs('entered')[stalled.outputs('entered').length];
   };
   const isOwn = left.node === node;
   const peers = stalled.nodes.filter((peer) => peer !== node);
   const bystander = peers.filter((peer) => peer !== left.node).slice(0, 1);
   const afterOne = await entryAfter(bystander);
-  if (afterOne === node) {
+  if (afterOne?.node === node) {
     return {
       sentence: `In a run in which one more request of ${bystander.join()} reaches it, ${node} does enter`,
       advice: isOwn
@@ -45,18 +48,24 @@ export async function whatLetsItIn(
   }
   // Another process wins the tie, so these runs say nothing of this one.
   if (afterOne !== undefined) return undefined;
-  if ((await entryAfter(peers)) === node) {
+  if ((await entryAfter(peers))?.node === node) {
     return {
       sentence: `In a further run, ${node} enters when each other process has sent it a new request, and that of ${bystander.join()} alone is not enough`,
       advice: `${node} seems to have forgotten what it had heard. Keep the latest time of each process ${isOwn ? 'when you enter and when you leave' : 'when its release comes'}: it counts for every request of yours with a smaller time.`,
     };
   }
   const afterOwn = await entryAfter([node]);
-  if (afterOwn === node) {
+  if (afterOwn?.node === node && afterOwn.data.time > time) {
+    return {
+      sentence: `In a further run, ${node} makes a new request, and enters for that one, of time ${afterOwn.data.time}, while the request of time ${time} still waits`,
+      advice: `The request of time ${time} seems to be gone from the queue of ${node}. ${isOwn ? 'When you leave, take out only the request that was granted: a process may have several in the queue.' : 'A release takes out one request of its sender, and no other: another process may have a request with the same time.'}`,
+    };
+  }
+  if (afterOwn?.node === node) {
     return {
       sentence: `In further runs, new requests of the others do not let ${node} in, and a new request of its own with its acknowledgements does`,
       advice:
-        'Look at rule 5 after every kind of message, and when you leave: not only after an acknowledgement. If your code does that, keep what you have heard when you leave or get a release.',
+        'Look at rule 5 after every kind of message, and when you leave: not only after an acknowledgement. If your code does that, keep what you have heard, and each request that still waits, when you leave or get a release.',
     };
   }
   if (afterOwn !== undefined) return undefined;

@@ -15,6 +15,8 @@ import { timeWentBack } from './went-back.ts';
 const LONGEST_BEAT_MS = 100;
 const COUNT_DELIVERIES =
   'The vector of a broadcast counts the broadcasts that its sender has delivered, and itself. So raise the entry of a process at each delivery of one of its broadcasts, and keep the other entries. Count no receipts, and nothing that the sender still holds back.';
+const COUNT_ITSELF =
+  'The vector of a broadcast counts that broadcast too. In onRequest, add 1 to your own entry, store it, and only then transmit the vector. Keep that entry when you deliver a broadcast of another process.';
 const DELIVER_WHAT_IS_SETTLED =
   "Keep each broadcast in the queue, your own too, under the time of its sending and the sender's name. After every message, deliver from the front of the queue until its first is not settled. Keep what you have heard, also when the queue is empty. Wait for a word of each of this.peers, and not for one of yourself. Compare times as numbers: as texts, 10 is smaller than 9.";
 const COPY_THE_VECTOR =
@@ -99,6 +101,9 @@ function wrongEntry(
     const truth =
       process === from ? `it is no. ${number} of ${from}` : `${from} had delivered ${causes}`;
     const sentence = `counts ${counted} of the broadcasts of ${process}, and ${truth}`;
+    if (process === from && counted === number - 1) {
+      return { sentence, advice: COUNT_ITSELF };
+    }
     if (made === event || counted < causes) return { sentence, advice: COUNT_DELIVERIES };
     return {
       sentence: `${sentence}. ${from} made that broadcast at #${made}, and sent it only at #${event}`,

@@ -11,8 +11,10 @@ import { handedOver, transmitted, type Carried } from './payloads.ts';
 import { linkStopped } from './stopped-link.ts';
 import { timeWentBack } from './went-back.ts';
 
-/** `mayEnter` is the process that waits although the messages let it in. */
-type Cause = (StallCause<Mutex> & { readonly mayEnter?: NodeId }) | undefined;
+/** `mayEnter` is the request that waits although the messages let it in. */
+type Cause =
+  | (StallCause<Mutex> & { readonly mayEnter?: { readonly node: NodeId; readonly time: number } })
+  | undefined;
 
 const LEAVE =
   "Rule 3: set a timer when you enter. It fires in onAlarm: there say output('left', { time }), tell the others, and answer the user.";
@@ -141,7 +143,7 @@ function notEntered(cluster: Cluster<Mutex>): Cause {
     return {
       sentence: `${waits}. No waiting request has a smaller time, and ${node} has heard something later from every other process. It left for its previous request at #${left.event}, and has not entered since`,
       at: left,
-      mayEnter: node,
+      mayEnter: { node, time },
       advice:
         'When you leave, note that you are no longer inside, and take only the request that was granted out of the queue. Keep what you have heard from the others: it counts for your next request too. Then look at rule 5 again: the next request may be your own, and no message will come to remind you.',
     };
@@ -161,7 +163,7 @@ function notEntered(cluster: Cluster<Mutex>): Cause {
   return {
     sentence: `${mayEnter}. ${left.node} was the last to leave${release === undefined ? '' : `, and ${node} got its release at #${release.act.event}`}`,
     at,
-    mayEnter: node,
+    mayEnter: { node, time },
     advice:
       'Look at what is first in its queue. Rule 4: a release takes out the earliest request of its sender, and no other. Find that by the name: a release carries the time of its own sending, not that of the request. Then look at rule 5, after a release too. If the first request is its own, see whether the process still takes itself to be inside, and whether rule 5 (ii) compares times as numbers. And a release takes nothing out of what you have heard.',
   };

@@ -118,6 +118,24 @@ export function pausesTooLong(
   };
 }
 
+/** Finds that the only message for a text was lost, and that the reply to an earlier text left the sender without a timer. */
+export function noTimerAfterAReply(
+  cluster: Cluster<FifoLinks>,
+  { node: from, request: { to }, event }: RequestedAct<FifoLinks>,
+): StallCause<FifoLinks> | undefined {
+  const last = cluster.sent((act) => act.node === from && act.to === to).at(-1);
+  const reply = cluster.delivered((act) => act.node === from).at(-1);
+  if (last?.event !== event || reply?.from !== to || reply.event < event) return undefined;
+  if (cluster.delivered(({ sentBy }) => sentBy === event).length > 0) return undefined;
+  const later = [...cluster.acts.filter((act) => act.event > event), ...cluster.pending()];
+  if (later.some(({ kind, node }) => kind === 'timer' && node === from)) return undefined;
+  return {
+    sentence: `The message that ${from} sent for it at #${event} was lost. At #${reply.event} ${from} got a message of ${to}. No timer of ${from} has fired since #${event}, and none is set`,
+    at: reply,
+    advice: `Look for this text in the fields of ${from} after #${reply.event}. If it is there, it needs a timer: cancel the timer only when no text is left, and set it again for the rest. If it is gone, ${from} dropped a text that ${to} never had. Both ends have to mean the same by the number in an acknowledgement: the last text delivered, or the next one due.`,
+  };
+}
+
 /** Finds that no timer of the sender has fired since its last text, and that none is set. For a link that was idle before that text. */
 export function noTimerAfterARest(cluster: Cluster<FifoLinks>): StallCause<FifoLinks> | undefined {
   const at = cluster.acts.findLast(({ kind }) => kind === 'requested');

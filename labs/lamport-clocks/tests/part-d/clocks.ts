@@ -4,7 +4,7 @@ import type { Operation } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import fc from 'fast-check';
 import type { LamportClocks, VectorClocks, VectorRequest } from '../../contract.ts';
-import type { Vector } from '../../given.ts';
+import type { Relation, Vector } from '../../given.ts';
 import { EXERCISE, EXERCISE_MS, EXERCISE_NETWORK } from '../../scenarios/exercise.ts';
 import { EXERCISE_REQUESTS, EXERCISE_TABLE } from '../../scenarios/exercise.ts';
 import { expectEmptyTextsStamped } from '../empty-texts.ts';
@@ -97,7 +97,6 @@ const vectorsAreMerged = labTest<VectorClocks>({
       'p2',
       [1, 2].map((p2) => ({ p1: 3, p2, p3: 1 })),
       'p1 knew of p3, and its second message overtook its first',
-      "Each message carries the whole vector, because an earlier message may be late or lost. The receiver takes the greater number for every name, for the sender's entry too: a late message has an old one.",
     );
     const many = subject.cluster({ nodes: numbered(12, 'vector'), network: CALM });
     await talkWithEveryPeer(many);
@@ -317,7 +316,19 @@ function adviceOnRelating(
     if (lone.length === 0 || answer !== (one === a ? related(rest, b) : related(a, rest))) continue;
     return `Only ${name} names ${lone.join(' and ')}, and the answer fits a comparison that skips what only one vector names. ${RELATING}`;
   }
+  if (pairs.every((pair, index) => answers[index]?.response === relatedInEveryEntry(...pair))) {
+    return `All answers fit a comparison that wants every entry to be smaller. One smaller entry is enough, and the others may be equal. ${RELATING}`;
+  }
   return RELATING;
+}
+
+/** The answer of code that takes `a` to be before `b` only if each of its entries is smaller. */
+function relatedInEveryEntry(a: Vector, b: Vector): Relation {
+  const relation = related(a, b);
+  const hasEqualEntry = Object.keys({ ...a, ...b }).some(
+    (name) => (a[name] ?? 0) === (b[name] ?? 0),
+  );
+  return relation !== 'equal' && hasEqualEntry ? 'concurrent' : relation;
 }
 
 function act(what: string): VectorRequest {
