@@ -44,7 +44,7 @@ export const atMostOneInside = invariant<Mutex>(
   },
   {
     advice:
-      'Rule 5 has two halves. Enter when your request is the first in your own queue, by time and then by name, and when you have heard from each other process something later than that request: a message of each, and not a number of messages. The time in the message says whether it is later: its arrival does not, nor does your clock at its receipt. No timeout may stand for a message.',
+      'Rule 5 has two halves. Enter when your request is the first in your own queue, by time and then by name, and when you have heard from each other process something later than that request: a message of each, and not a number of messages. The time in the message says whether it is later: its arrival and its kind do not, nor does your clock at its receipt. No timeout may stand for a message.',
   },
 );
 

@@ -6,45 +6,32 @@ import {
   linkFaults,
 } from '@netsplit/harness';
 import { oneWayCuts, partitions, requests, scene } from '@netsplit/harness';
-import type { Cluster, ClusterSpec, LabTest, Need, Subject } from '@netsplit/harness';
+import type { Cluster, LabTest, Need, Subject } from '@netsplit/harness';
 import fc from 'fast-check';
 import type { Mutex, Use } from '../contract.ts';
 import { linkTimers } from '../given.ts';
-import { acknowledgementsEnd } from './endless-acknowledgements.ts';
 import { blameEntryInACut } from './causes/entry-in-a-cut.ts';
 import { withFinding } from './causes/finding.ts';
 import { whatLetsItIn } from './causes/further-requests.ts';
 import { failedAsItLeft } from './causes/handler-errors.ts';
 import { USE_THE_LINKS } from './causes/link-misuse.ts';
-import {
-  atMostOneInside,
-  eachRequestHasItsTime,
-  grantedInOrder,
-  leavesForItsRequest,
-  requestsOf,
-} from './mutual-exclusion.ts';
-import { staysForAsLong, whoEntered } from './mutual-exclusion.ts';
+import { requestsOf, whoEntered } from './mutual-exclusion.ts';
 import { whyNotServed } from './causes/not-served.ts';
-import { entersForItsRequest } from './part-c/request-times.ts';
+import {
+  CALM,
+  REQUIREMENTS,
+  THREE,
+  contenders,
+  everyoneIsServed,
+  type Spec,
+} from './part-c/contenders.ts';
+import { anOlderWordDoesNotCount } from './part-c/old-messages.ts';
 import { withOutputsExplained } from './causes/output-fields.ts';
 import { waitInTheCut } from './long-cut.ts';
 
 // Part C: mutual exclusion.
 
-type Spec = Partial<Omit<ClusterSpec<Mutex>, 'invariants'>>;
-
 const ORDERING = 'Ordering the Events Totally';
-const THREE = { p1: 'contender', p2: 'contender', p3: 'contender' };
-const REQUIREMENTS = [
-  atMostOneInside,
-  grantedInOrder,
-  eachRequestHasItsTime,
-  staysForAsLong,
-  leavesForItsRequest,
-  entersForItsRequest,
-  acknowledgementsEnd<Mutex>('request'),
-];
-const CALM = { delayMs: 5 };
 const EVENTUALLY_MS = 30_000;
 
 const oneHearsFromAll = labTest<Mutex>({
@@ -122,87 +109,6 @@ const eachProcessIsHeard = labTest<Mutex>({
     });
   },
 });
-
-const anOlderWordDoesNotCount = labTest<Mutex>({
-  id: 'C4',
-  title: 'a message that is older than the request does not count as an answer to it',
-  reading: { work: 'lamport-1978', section: `${ORDERING}, rule 5 (ii)` },
-  guide:
-    'Rule 5 (ii) says: timestamped later than the request. What was heard in an earlier turn may have been ' +
-    'followed by a request that is still under way.',
-  run: async (subject) => {
-    const cluster = contenders(subject, {});
-    for (const node of ['p3', 'p1']) {
-      const alone = cluster.request(node, { kind: 'use', forMs: 10 });
-      await cluster.runUntil(() => alone.answered, {
-        withinMs: 1000,
-        what: `${node} is served, with nobody else there`,
-        cause: () => whyNotServed(cluster),
-      });
-      await cluster.runFor(100);
-    }
-    // The clocks of p2 and p3 show the same now, so p2 is first. p3 has heard from all others, but only in its first turn.
-    for (const node of ['p3', 'p2']) cluster.request(node, { kind: 'use', forMs: 40 });
-    await everyoneIsServed(cluster, 2000);
-    await expectALateArrivalDoesNotCount(subject);
-    await expectALateReleaseDoesNotCount(subject);
-    await expectALateRequestDoesNotCount(subject, 'p1', 'p2');
-    await expectALateRequestDoesNotCount(subject, 'p2', 'p1');
-  },
-});
-
-/**
- * p2 acknowledges the first request of p1, and then makes a request that a cut holds up. The acknowledgement arrives
- * when p1 has made six more requests, and it is older than the last of them.
- */
-async function expectALateArrivalDoesNotCount(subject: Subject<Mutex>): Promise<void> {
-  const cluster = contenders(subject, {
-    nodes: { p1: 'contender', p2: 'contender' },
-    faults: [{ kind: 'cut', atMs: 11, links: [['p2', 'p1']], forMs: 200 }],
-  });
-  cluster.request('p1', { kind: 'use', forMs: 1 });
-  for (const forMs of [1, 1, 1, 1, 1, 300]) {
-    cluster.request('p1', { kind: 'use', forMs }, { atMs: 4 });
-  }
-  cluster.request('p2', { kind: 'use', forMs: 20 }, { atMs: 8 });
-  await cluster.runFor(10);
-  await everyoneIsServed(cluster, 3000);
-}
-
-/** The same with a release: p2 leaves at 30 ms, before the requests of p1 reach it. */
-async function expectALateReleaseDoesNotCount(subject: Subject<Mutex>): Promise<void> {
-  const cluster = contenders(subject, {
-    nodes: { p1: 'contender', p2: 'contender' },
-    faults: [{ kind: 'cut', atMs: 36, links: [['p2', 'p1']], forMs: 200 }],
-  });
-  for (const atMs of [0, 32]) cluster.request('p2', { kind: 'use', forMs: 20 }, { atMs });
-  for (const forMs of [1, 1, 1, 1, 1, 1, 1, 300]) {
-    cluster.request('p1', { kind: 'use', forMs }, { atMs: 29 });
-  }
-  await cluster.runFor(35);
-  await everyoneIsServed(cluster, 3000);
-}
-
-/** The same with a request. `first` wins a tie, is served and asks again, when it has heard only two of the many requests of `busy`. */
-async function expectALateRequestDoesNotCount(
-  subject: Subject<Mutex>,
-  first: string,
-  busy: string,
-): Promise<void> {
-  const cluster = contenders(subject, {
-    nodes: { p1: 'contender', p2: 'contender' },
-    faults: [
-      { kind: 'cut', atMs: 8, links: [[busy, first]], forMs: 10 },
-      { kind: 'cut', atMs: 13, links: [[first, busy]], forMs: 200 },
-    ],
-  });
-  for (const atMs of [0, 9]) cluster.request(first, { kind: 'use', forMs: 1 }, { atMs });
-  for (let nth = 1; nth <= 12; nth++) {
-    cluster.request(busy, { kind: 'use', forMs: nth < 12 ? 1 : 300 }, { atMs: nth <= 2 ? 1 : 4 });
-  }
-  await cluster.runFor(10);
-  await everyoneIsServed(cluster, 3000);
-}
 
 const aLaterRequestWaits = labTest<Mutex>({
   id: 'C5',
@@ -380,18 +286,6 @@ function isInside(
   history: readonly { readonly kind: string; readonly output?: string }[],
 ): boolean {
   return history.findLast(({ kind }) => kind === 'output')?.output === 'entered';
-}
-
-export function contenders(subject: Subject<Mutex>, spec: Spec): Cluster<Mutex> {
-  return subject.cluster({ nodes: THREE, network: CALM, invariants: REQUIREMENTS, ...spec });
-}
-
-export async function everyoneIsServed(cluster: Cluster<Mutex>, withinMs: number): Promise<void> {
-  await cluster.runUntil(() => cluster.operations.every(({ answered }) => answered), {
-    withinMs,
-    what: 'every request is granted and released',
-    cause: () => whyNotServed(cluster),
-  });
 }
 
 /** Like `everyoneIsServed`, for a scene that can be run again: further runs tell the causes of a stall apart. */

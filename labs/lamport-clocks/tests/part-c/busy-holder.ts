@@ -2,7 +2,7 @@
 
 import { labTest, type Cluster, type Subject } from '@netsplit/harness';
 import type { Mutex } from '../../contract.ts';
-import { contenders, everyoneIsServed } from '../part-c.ts';
+import { contenders, everyoneIsServed } from './contenders.ts';
 
 const STAY_MS = 100;
 /** Longer than any lease. */

@@ -3,7 +3,7 @@
 import { labTest, type Cluster, type Subject } from '@netsplit/harness';
 import type { Fault, NodeId } from '@netsplit/simulator';
 import type { Mutex } from '../../contract.ts';
-import { contenders, everyoneIsServed } from '../part-c.ts';
+import { contenders, everyoneIsServed } from './contenders.ts';
 
 interface Scene {
   readonly uses: readonly (readonly [node: NodeId, atMs: number, forMs: number])[];

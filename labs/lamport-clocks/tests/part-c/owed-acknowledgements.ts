@@ -3,7 +3,7 @@
 import type { Subject } from '@netsplit/harness';
 import type { Mutex } from '../../contract.ts';
 import { whyNotServed } from '../causes/not-served.ts';
-import { contenders, everyoneIsServed } from '../part-c.ts';
+import { contenders, everyoneIsServed } from './contenders.ts';
 
 /** Whenever a process leaves, its next request ties with requests of both others. */
 export async function expectRoundsOfTies(subject: Subject<Mutex>): Promise<void> {

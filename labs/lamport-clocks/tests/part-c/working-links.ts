@@ -2,7 +2,7 @@
 
 import { labTest, type Subject } from '@netsplit/harness';
 import type { Mutex } from '../../contract.ts';
-import { contenders, everyoneIsServed } from '../part-c.ts';
+import { contenders, everyoneIsServed } from './contenders.ts';
 import { expectRetriesUnderTraffic, retriesIn } from './postponed-retries.ts';
 
 /** Many times the pause of the ready-made links before a retry. */

@@ -3,7 +3,7 @@
 import { labTest, type Act, type Cluster, type Subject } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Mutex, TotalOrderBroadcast } from '../../contract.ts';
-import { contenders, everyoneIsServed } from '../part-c.ts';
+import { contenders, everyoneIsServed } from '../part-c/contenders.ts';
 import { expectAWordAfterARelease, expectRoundsOfTies } from '../part-c/owed-acknowledgements.ts';
 import { everythingIsDelivered, processes, TOTAL_ORDER } from '../part-e.ts';
 import { handedOver, transmitted } from '../causes/payloads.ts';

@@ -14,7 +14,7 @@ import { deliveredOnAGuess } from '../causes/early-delivery.ts';
 import { blameEntryInACut } from '../causes/entry-in-a-cut.ts';
 import { ALIKE_NAMES, DIFFERENT_NAMES_NEVER_TIE, NAMES_ARE_TEXTS } from '../many-peers.ts';
 import { lettered, namedAlike, numbered } from '../many-peers.ts';
-import { contenders, everyoneIsServed } from '../part-c.ts';
+import { contenders, everyoneIsServed } from '../part-c/contenders.ts';
 import { everythingIsDelivered, processes } from '../part-e.ts';
 import { expectNoTieWithAWord } from '../part-e/ties-after-a-word.ts';
 import {

@@ -3,7 +3,7 @@
 import type { Cluster, Finding, Protocol, Subject } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { CausalBroadcast, Mutex } from '../../contract.ts';
-import { contenders, everyoneIsServed } from '../part-c.ts';
+import { contenders, everyoneIsServed } from '../part-c/contenders.ts';
 import { causalOrder, everythingIsDelivered } from '../part-d.ts';
 
 const NAMES = ['p1', 'p2', 'p11'];
