@@ -18,6 +18,7 @@ import { expectAProbeInEachPeriod } from '../turns.ts';
 import { countEachNodeOnce } from './group-size.ts';
 import { forwardAnEarlierLife, pingAFailedTarget } from './other-lives.ts';
 import { welcomeAgain } from './second-hello.ts';
+import { hearOfThirdMembers } from './third-members.ts';
 
 export const changingGroup = labTest<Swim>({
   id: 'D14',
@@ -39,6 +40,7 @@ export const changingGroup = labTest<Swim>({
     await countEachNodeOnce(subject);
     await pingAFailedTarget(subject);
     await forwardAnEarlierLife(subject);
+    await hearOfThirdMembers(subject);
   },
 });
 

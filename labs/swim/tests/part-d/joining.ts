@@ -1,7 +1,7 @@
 import { labTest, type Subject } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Swim } from '../../contract.ts';
-import { MOST_UPDATES, identity, spreadRounds } from '../../given.ts';
+import { MOST_UPDATES, identity, nodeOf, spreadRounds } from '../../given.ts';
 import { untilLeft } from './departure.ts';
 import {
   beliefs,
@@ -232,11 +232,14 @@ async function welcomeAnother(subject: Subject<Swim>): Promise<void> {
   cluster.expect(welcome?.to === 'm9', "m9 sent m1 'hello', and got no 'welcome'", hello, advice);
   for (const node of names(8)) {
     const held = beliefs(cluster).of('m1', node);
+    const listed = welcome?.message.updates.find(({ member }) => nodeOf(member) === node);
     cluster.expect(
       held === undefined || carries(welcome, held),
-      `m1 believes ${inWords(held)}, and its welcome does not say so`,
+      `m1 believes ${inWords(held)}, and its welcome ${listed === undefined ? `does not list ${node}` : `says ${inWords(listed)}`}`,
       welcome,
-      advice,
+      listed === undefined
+        ? `${advice} The members that failed or left belong in it, too.`
+        : "A 'welcome' lists each member with the state and the incarnation that you believe now. That holds for yourself, too: a refutation has raised your incarnation.",
     );
   }
 }

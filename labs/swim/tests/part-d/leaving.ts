@@ -1,9 +1,9 @@
-import { labTest, type Subject } from '@netsplit/harness';
+import { labTest, type Operation, type Subject } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Swim } from '../../contract.ts';
 import { spreadRounds } from '../../given.ts';
 import { untilLeft } from './departure.ts';
-import { beliefs, isReport, names, periods, type Group } from '../group.ts';
+import { beliefs, isReport, names, periods, type Group, type GroupAct } from '../group.ts';
 import {
   amongPuppets,
   carries,
@@ -31,6 +31,7 @@ export const leaving = labTest<Swim>({
     "Spread that you have left. Meanwhile ignore news about yourself and a late 'welcome'. When your departure has been passed on spreadRounds(n) times, respond once, stop your timers, and ignore all messages.",
   run: async (subject) => {
     await leaveAmidNews(subject);
+    await leaveBeforeTheWelcome(subject);
     await leaveTwice(subject);
     for (const isLeaving of [true, false]) await joinDuringAProbe(subject, isLeaving);
     await returnWithSuspicions(subject, ['m3']);
@@ -91,21 +92,46 @@ async function expectDeaf(cluster: Group): Promise<void> {
   );
 }
 
-/** A new life leaves before its welcome arrives. The request is repeated during the departure and after it. */
-async function leaveTwice(subject: Subject<Swim>): Promise<void> {
-  const cluster = await amongPuppets(subject, SIZE);
+/** A new life is asked to leave, and then its welcome arrives. */
+async function welcomeALeaver(
+  cluster: Group,
+): Promise<{ leave: Operation<Swim>; welcome: GroupAct }> {
   await untilLeft(cluster);
   cluster.request('m1', { kind: 'join' });
   const { to } = await nextSent(cluster, 'hello');
-  const first = cluster.request('m1', { kind: 'leave' });
+  const leave = cluster.request('m1', { kind: 'leave' });
   await cluster.runFor(10);
-  await deliver(cluster, {
+  const welcome = await deliver(cluster, {
     kind: 'welcome',
     from: to,
     updates: names(SIZE)
       .slice(1)
       .map((node) => news(node, 'alive')),
   });
+  return { leave, welcome };
+}
+
+/** No second request comes, which could begin a departure that the welcome has ended. */
+async function leaveBeforeTheWelcome(subject: Subject<Swim>): Promise<void> {
+  const cluster = await amongPuppets(subject, SIZE);
+  const { leave, welcome } = await welcomeALeaver(cluster);
+  // The acks alone pass the departure on often enough.
+  for (let ping = 0; ping < 2 * spreadRounds(SIZE); ping++) await tell(cluster, []);
+  const mostPeriods = 3 * spreadRounds(SIZE);
+  for (let period = 0; period < mostPeriods && !leave.answered; period++)
+    await cluster.runFor(periods(1));
+  cluster.expect(
+    leave.answered,
+    `m1 joined again, and was asked to leave (${leave.id}) before its 'welcome' came (#${welcome.event}). It has not answered within ${mostPeriods} periods`,
+    welcome,
+    "A 'welcome' ends the asking, and not a departure. If one field says whether you ask, are in the group or leave, let a 'welcome' change it only while you ask. Check also that you look for your departure under your present name.",
+  );
+}
+
+/** The request is repeated during the departure and after it. */
+async function leaveTwice(subject: Subject<Swim>): Promise<void> {
+  const cluster = await amongPuppets(subject, SIZE);
+  const { leave: first } = await welcomeALeaver(cluster);
   await untilLeft(cluster);
   await untilLeft(cluster, first);
   const last = cluster.request('m1', { kind: 'leave' });

@@ -59,8 +59,14 @@ async function tellTheAsker(subject: Subject<Swim>, state: 'suspect' | 'confirme
   const update = news('m3#2', state);
   const heard = await tell(cluster, [update]);
   const hello = await deliver(cluster, { kind: 'hello', from: 'm3#2', updates: [] });
-  // D8 asks for the welcome itself. A member need not answer one that it takes for failed.
   const [welcome] = sentSince(cluster, hello, 'welcome');
+  // A member need not answer one that it takes for failed.
+  cluster.expect(
+    welcome !== undefined || state === 'confirmed',
+    `m1 heard ${inWords(update)} (#${heard.event}). Then m3#2 sent 'hello', and m1 sent no 'welcome'`,
+    hello,
+    "First make D8 pass. A suspect is still a member, so answer its 'hello'. The 'welcome' tells it of the suspicion, and then it can refute it.",
+  );
   cluster.expect(
     welcome === undefined || carries(welcome, update),
     `m1 heard ${inWords(update)} (#${heard.event}). Then m3#2 sent 'hello', and the welcome of m1 does not say so`,

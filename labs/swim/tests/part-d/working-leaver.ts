@@ -1,6 +1,7 @@
 import { labTest, type Subject } from '@netsplit/harness';
 import type { Swim } from '../../contract.ts';
 import { spreadRounds, type Message } from '../../given.ts';
+import { ASKER, keepTheErrand } from '../bystanders.ts';
 import { isReport, periods } from '../group.ts';
 import {
   amongPuppets,
@@ -31,6 +32,11 @@ export const workingLeaver = labTest<Swim>({
     await forwardWhileLeaving(subject);
     await probeWhileLeaving(subject);
     await answerALeaver(subject);
+    await keepTheErrand(
+      subject,
+      news(ASKER, 'left'),
+      'Keep an errand when you hear that its asker has left. It probes until its departure is over, and without the ack it may suspect a member that is up.',
+    );
   },
 });
 

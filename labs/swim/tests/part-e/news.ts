@@ -7,6 +7,7 @@ import {
   carries,
   deliver,
   expectBelief,
+  inWords,
   losePings,
   news,
   nextSent,
@@ -32,6 +33,8 @@ export const newsWithLifeguard = labTest<Swim>({
     await stayOut(subject);
     await meetInANack(subject);
     await nackWhileLeaving(subject);
+    for (const state of ['suspect', 'confirmed'] as const)
+      await nackForADoubtedTarget(subject, state);
   },
 });
 
@@ -149,5 +152,23 @@ async function nackWhileLeaving(subject: Subject<Swim>): Promise<void> {
     `m1 was leaving (${leave.id}) when m3 asked it to ping m4. It got no ack, and sent no nack`,
     ping,
     'Until your departure is over, you are a proxy like any other (D21), so send the nack. Your silence would cost the asker health.',
+  );
+}
+
+/** The proxy has heard more of the target than the asker has. */
+async function nackForADoubtedTarget(
+  subject: Subject<Swim>,
+  state: 'suspect' | 'confirmed',
+): Promise<void> {
+  const cluster = await amongPuppets(subject, 4, 'lifeguard');
+  const update = news('m4', state);
+  const heard = await tell(cluster, [update]);
+  await askInVain(cluster);
+  await cluster.runFor(periods(0.4));
+  cluster.expect(
+    sentSince(cluster, heard, 'nack').length > 0,
+    `m1 knew ${inWords(update)} (#${heard.event}) when m3 asked it to ping m4. It got no ack, and sent no nack`,
+    cluster.delivered(({ message }) => message.kind === 'ping-req').at(-1),
+    'Ping the target and send the nack, whatever you believe of the target. The nack says that you heard the asker, and your silence would cost it health.',
   );
 }
