@@ -98,7 +98,7 @@ export const wrongWorstHealth: Explainer<Swim> = (_cluster, violation) => {
   if (/ lasted 9000 ms.* had been 8, \S+ had answered, so/.test(sentence))
     return {
       advice:
-        'The period stayed the longest after an acked probe, which takes 1 away. Your health may have risen above 8 before. Limit the health itself to 8 each time it changes, and not only the length of the period.',
+        'The period stayed the longest after an acked probe, which takes 1 away. Your health may have risen above 8 before. Limit the health itself to 8 each time it changes, and not only the length of the period. If you do, check that this probe was judged: news that arrives during a probe must not drop it.',
     };
   return undefined;
 };
