@@ -50,3 +50,32 @@ test('the healing restarts servers that recover, and leaves clients down that do
   const report = await property.run(subjectOf({ server: Idle, client: Idle }), effort);
   expect(report.marks?.['both crash']).toBeGreaterThan(0);
 });
+
+test('the time for the goal begins when a slow link has carried its backlog', async () => {
+  class Greeter extends Node<string> {
+    override onStart(): void {
+      this.setTimer('greet', 10);
+    }
+    override onTimer(): void {
+      this.broadcast('x'.repeat(1000));
+    }
+  }
+  const run = (wanted: number) =>
+    clusterProperty({
+      title: 'greetings',
+      violates: 'each greeting arrives',
+      scene: scene({ nodes: { server: 2 }, faults: [] }),
+      prepare: (cluster) =>
+        cluster.inject({
+          kind: 'link',
+          atMs: 0,
+          from: 's1',
+          to: 's2',
+          bytesPerSecond: 100,
+          forMs: 50,
+        }),
+      liveness: { ...liveness, goal: (cluster) => cluster.delivered().length >= wanted },
+    }).run(subjectOf({ server: Greeter }), { seed: 1, runs: 3 });
+  await run(2);
+  await expect(run(3)).rejects.toThrow('did not happen');
+});

@@ -2,7 +2,7 @@ import type { Fault, NodeId } from '@netsplit/simulator';
 import type { SceneCase } from './arbitrary/scene.ts';
 import type { CompletePropertySpec } from './cluster-property-spec.ts';
 import type { Cluster } from '../cluster/cluster.ts';
-import type { Subject } from '../subject/subject.ts';
+import { NO_LAB, type Subject } from '../subject/subject.ts';
 import type { Protocol } from '../contract/contract.ts';
 import { isAssertion } from '../contract/condition.ts';
 import { complaintOf, doubtOf } from '../contract/returned-finding.ts';
@@ -26,7 +26,8 @@ export async function runCase<P extends Protocol>(
     resumeAll(cluster, faults);
     await restartAll(cluster, spec.scene.crashStop ? faults.flatMap(stoppedBy) : []);
     await cluster.runUntil(() => withoutSentence(goal(cluster, scene)), {
-      withinMs,
+      // A lab's limit is tried on its solutions, and its records depend on it.
+      withinMs: withinMs + (subject.lab === NO_LAB ? backlogMs(cluster) : 0),
       what,
       cause: () => liveness.cause?.(cluster),
     });
@@ -49,6 +50,18 @@ export async function runCase<P extends Protocol>(
 function withoutSentence<Result>(result: Result): Result {
   if (typeof result !== 'string' || !result.includes(' ')) return result;
   throw new RangeError(`the goal returned "${result}": return true or false`);
+}
+
+/** A message keeps the time of arrival that a slow link gave it, also after the link is fast again. */
+function backlogMs<P extends Protocol>(cluster: Cluster<P>): number {
+  const wasSlow = cluster.faults.some(
+    (fault) => fault.kind === 'link' && fault.bytesPerSecond !== undefined,
+  );
+  if (!wasSlow) return 0;
+  const messages = cluster
+    .pending()
+    .filter(({ kind, atMs }) => kind === 'message' && Number.isFinite(atMs));
+  return Math.ceil(messages.reduce((most, { atMs }) => Math.max(most, atMs - cluster.nowMs), 0));
 }
 
 /** Ends lasting and pending faults of nodes, if the plan has any. */

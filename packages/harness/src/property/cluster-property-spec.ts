@@ -14,7 +14,7 @@ export interface ClusterPropertySpec<P extends Protocol>
   readonly scene: Scene<P>;
   /** Hold after every event, whatever the faults. */
   readonly invariants?: readonly Invariant<P>[];
-  /** Called before the case begins. */
+  /** Called before the case begins. The healing ends the crashes and the faults of the network that it injects, but no other fault of a node. */
   prepare?(cluster: Cluster<P>, scene: SceneCase<P>): void | Promise<void>;
   /** The requests that `prepare` may make. A run by hand is held to the invariants only if the property has its kinds of request. */
   readonly preparedRequests?: readonly P['request'][];
@@ -39,7 +39,7 @@ export type CompletePropertySpec<P extends Protocol> = ClusterPropertySpec<P> &
 export interface Liveness<P extends Protocol = Protocol> {
   /** Checked at the healing, once crashed nodes have restarted, and after every later event. The run ends when it holds. */
   goal(cluster: Cluster<P>, scene: SceneCase<P>): boolean;
-  /** Virtual milliseconds after healing. */
+  /** Virtual milliseconds after healing. Outside of a lab, the time until a link with little bandwidth has carried its backlog is added. */
   readonly withinMs: number;
   /** The goal as a sentence: `every request is answered`. */
   readonly what: string;

@@ -21,7 +21,7 @@ export interface CrashOptions {
    * happened before the healing is cancelled.
    */
   readonly afterEffects?: number;
-  /** The possible states of the disk after a crash. Default: synced writes only. */
+  /** The possible states of the disk after a crash. Default: synced writes only. A handler that syncs its writes needs `afterEffects`, or none is torn or reordered. */
   readonly disk?: readonly DiskAfterCrash[];
 }
 
