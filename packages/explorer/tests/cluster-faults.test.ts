@@ -96,6 +96,16 @@ describe('a function that limits the search', () => {
     expect(result.distinct).toBe(4);
   });
 
+  test('sees the crash inside a handler', () => {
+    const faults = { crashes: 1, insideHandlers: true };
+    const allows: ExploredCluster['allows'] = (action) => !('crashAfter' in action);
+    const count = (more: Partial<ExploredCluster>) =>
+      exploreCluster(cluster(Pinger, more)).generated;
+    const between = count({ faults: { crashes: 1 }, messages: 2, countsNoOps: true });
+    expect(count({ faults, messages: 2, countsNoOps: true })).toBeGreaterThan(between);
+    expect(count({ faults, messages: 2, countsNoOps: true, allows })).toBe(between);
+  });
+
   test('can advance the clock by a given time', () => {
     class Watch extends Node<never> {
       sawMs = 0;
@@ -110,6 +120,20 @@ describe('a function that limits the search', () => {
     const result = exploreCluster(cluster(Watch, { ticks: 1, tickMs: 500, ...late }, ['n1']));
     expect(result.properties[0]?.verdict).toBe('violated');
   });
+});
+
+test('a search refuses to go on from one that has left out deliveries which it needs', () => {
+  const goal = { name: 'anything', holds: () => true };
+  const from = (more: Partial<ExploredCluster>) => {
+    const first = cluster(Pinger, { properties: [{ kind: 'sometimes', ...goal }], ...more });
+    return { state: exploreCluster(first).properties[0]!.run!.steps[0]!.state };
+  };
+  const properties = [{ kind: 'eventually', ...goal }] as const;
+  expect(() => exploreCluster(cluster(Pinger, { from: from({}), properties }))).toThrow(
+    'give countsNoOps: true to the first search',
+  );
+  const later = cluster(Pinger, { from: from({ countsNoOps: true }), properties });
+  expect(exploreCluster(later).complete).toBe(true);
 });
 
 describe('a fault', () => {

@@ -145,3 +145,37 @@ describe('an exhaustive test of code that depends on the order of a Set', () => 
     expect(result?.status).toBe('failed');
   });
 });
+
+describe('an exhaustive test whose orders of keys are many more than its states', () => {
+  const explore = {
+    nodes: { c1: 'client', c2: 'client', c3: 'client', c4: 'client', c5: 'client', s1: 'server' },
+    outputs: [],
+    properties: [
+      {
+        kind: 'always',
+        name: 'c5 is not served',
+        holds: ({ nodes }: State) => nodes['s1']?.fields['served'] !== 'c5',
+      },
+    ],
+  } as const;
+  class Full extends Queue {
+    served = '';
+    override onMessage(from: NodeId): void {
+      if (this.waiting.add(from).size === 5) this.setTimer('serve', 1);
+    }
+    override onTimer(): void {
+      this.served = this.choose([...this.waiting]);
+    }
+  }
+
+  test('finds a mistake that needs another order', async () => {
+    expect(await resultOf(explore, Full)).toMatchObject({ status: 'failed' });
+  });
+
+  test('is no proof if its limit ends the search of all orders', async () => {
+    expect(await resultOf({ ...explore, states: 100 }, Full)).toMatchObject({
+      status: 'passed',
+      explored: { complete: false },
+    });
+  });
+});

@@ -238,6 +238,16 @@ test.each<[string, () => unknown]>([
     () => exploreReporters({ ticks: 0, outputs: [], faults: { insideHandlers: true } }),
   ],
   [
+    'no node misses a message',
+    () =>
+      exploreReporters({
+        ticks: 0,
+        outputs: [],
+        network: 'fifo',
+        faults: { crashes: 1, restarts: 'at once' },
+      }),
+  ],
+  [
     'splits has no effect',
     () => exploreReporters({ ticks: 0, outputs: [], faults: { splits: 2 } }),
   ],

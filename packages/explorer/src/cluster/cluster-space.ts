@@ -10,14 +10,14 @@ import { SpaceFailure } from '../space/failure.ts';
 import { usedOf } from './budgets.ts';
 import type { ClusterAction, ClusterState, ExploredCluster, NodesUsed } from './cluster.ts';
 import { LearnedBehaviour } from './learned-behaviour.ts';
-import { actionOf, detailsOf } from './move-action.ts';
+import { actionOf } from './move-action.ts';
 import { PropertyChecks } from './property-checks.ts';
 import { keepRow, type ReachedRow, rowAt } from './reached-rows.ts';
 import { RowReader } from './row-reader.ts';
 import { type Rules, rulesOf } from './rules.ts';
 import { type FoundMove, type Move, type Start, Successors } from './successors.ts';
 import { SecondThread } from './thread/second-thread.ts';
-import type { Transitions } from './transitions.ts';
+import { needsNoOps, type Transitions } from './transitions.ts';
 import { actionText, stateText } from './action-text.ts';
 import { expectCluster } from './expect-cluster.ts';
 
@@ -53,6 +53,11 @@ export class ClusterSpace implements Space<ClusterState, ClusterAction> {
     this.#inherited = this.#from?.behaviour.transitions.parts.shared ?? 0;
     this.#behaviour = this.#from?.behaviour ?? new LearnedBehaviour(cluster);
     this.#transitions = this.#behaviour.transitions;
+    if (needsNoOps(cluster) && !this.#transitions.countsNoOps) {
+      throw new RangeError(
+        '`from` reuses a search that left out deliveries which change nothing, and this one needs them: give countsNoOps: true to the first search',
+      );
+    }
     this.#rules = rulesOf(cluster, this.#transitions);
     this.#successors = new Successors(this.#rules, this.#behaviour);
     this.#reader = new RowReader(cluster, this.#behaviour);
@@ -148,7 +153,7 @@ export class ClusterSpace implements Space<ClusterState, ClusterAction> {
     let described: ClusterAction | undefined;
     this.#moves(row, (number, _next, move) => {
       if (number !== action) return;
-      described = { ...actionOf(move, this.#cluster, this.#transitions), ...detailsOf(move) };
+      described = actionOf(move, this.#cluster, this.#transitions);
     });
     if (described !== undefined) return described;
     throw new SpaceFailure('A node behaved differently when it handled the same event again.', {

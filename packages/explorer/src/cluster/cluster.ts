@@ -31,7 +31,7 @@ export interface ExploredCluster {
     readonly disk?: 'synced' | 'kept' | 'wiped';
     /**
      * `at once`: a crashed node restarts in the same step, which reduces the number of states. Messages
-     * that it would miss while down can stay under way instead. Default: it restarts at any later time.
+     * that it would miss while down can stay under way instead, but not on FIFO links or for an `eventually` property: there, add `drops`. Default: it restarts at any later time.
      */
     readonly restarts?: 'at once';
     /** The possible partitions. Only one is in force at a time, until the network heals. */

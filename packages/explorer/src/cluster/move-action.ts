@@ -1,11 +1,22 @@
 import type { NodeId } from '@netsplit/simulator';
-import type { Outcome } from './behaviour.ts';
 import type { ClusterAction, ExploredCluster } from './cluster.ts';
 import type { Move } from './successors.ts';
 import type { Transitions } from './transitions.ts';
 
-/** The action that a move stands for, without its random draws and without a crash inside its handler. */
+/** The action that a move stands for, with its random draws and the crash inside its handler. */
 export function actionOf(
+  move: Move,
+  cluster: ExploredCluster,
+  transitions: Transitions,
+): ClusterAction {
+  const action = plainActionOf(move, cluster, transitions);
+  const { choices = [], crashAfter } = move.outcome ?? {};
+  if (choices.length > 0) Object.assign(action, { choices });
+  if (crashAfter !== undefined) Object.assign(action, { crashAfter });
+  return action;
+}
+
+function plainActionOf(
   { kind, at, event: part }: Move,
   { nodes, faults }: ExploredCluster,
   transitions: Transitions,
@@ -24,14 +35,4 @@ export function actionOf(
   if (kind === 'lose at a cut') return { ...envelope, kind: 'deliver', lost: 'cut' };
   if (kind === 'lose at a crashed node') return { ...envelope, kind: 'deliver', lost: 'down' };
   return { ...envelope, kind: kind as 'deliver' | 'duplicate' | 'drop' };
-}
-
-/** The random draws of a move, and the crash inside its handler. */
-export function detailsOf({ outcome }: Move): Partial<Pick<Outcome, 'choices' | 'crashAfter'>> {
-  if (outcome === undefined) return {};
-  const { choices, crashAfter } = outcome;
-  return {
-    ...(choices.length === 0 ? {} : { choices }),
-    ...(crashAfter === undefined ? {} : { crashAfter }),
-  };
 }

@@ -39,16 +39,12 @@ export class Transitions {
   hasLeftOutNoOps = false;
   /** The kinds of all outputs of nodes, also those that no history keeps. */
   readonly outputKinds = new Set<string>();
-  readonly #countsNoOps: boolean;
+  readonly countsNoOps: boolean;
 
   constructor(cluster: ExploredCluster) {
     this.#cluster = cluster;
     this.parts = new InternedValues(cluster);
-    const { network, countsNoOps, properties } = cluster;
-    // A message that arrives too early and is ignored may be why a run never reaches its goal.
-    const hasGoal = network !== 'set' && properties.some(({ kind }) => kind === 'eventually');
-    // On a FIFO link, even a delivery without effect matters: it lets the next message through.
-    this.#countsNoOps = network === 'fifo' || (countsNoOps ?? hasGoal);
+    this.countsNoOps = needsNoOps(cluster);
     this.#hasTicks = (cluster.ticks ?? 0) > 0;
     this.#names = cluster.nodes.map(({ id }) => id);
   }
@@ -137,7 +133,7 @@ export class Transitions {
       if (!hasGrown && this.#hosted.get(whole.part) !== run.hosted) run.hosted?.release?.();
       prefix = following(run.context.choices, draws.length);
     }
-    if (this.#countsNoOps || this.event(event).kind !== 'message') return outcomes;
+    if (this.countsNoOps || this.event(event).kind !== 'message') return outcomes;
     const changing = outcomes.filter(
       ({ part: next, sent, history }) => next !== part || sent.length > 0 || history.length > 0,
     );
@@ -272,6 +268,14 @@ export class Transitions {
       },
     );
   }
+}
+
+/** Whether a search has to take deliveries that change nothing. */
+export function needsNoOps({ network, countsNoOps, properties }: ExploredCluster): boolean {
+  // A message that arrives too early and is ignored may be why a run never reaches its goal.
+  const hasGoal = network !== 'set' && properties.some(({ kind }) => kind === 'eventually');
+  // On a FIFO link, even a delivery without effect matters: it lets the next message through.
+  return network === 'fifo' || (countsNoOps ?? hasGoal);
 }
 
 function handle(

@@ -9,7 +9,9 @@ export function warnOfBlindSpots(
     ticks,
     tickMs,
     faults,
-  }: Pick<ExploredCluster, 'outputs' | 'operations' | 'ticks' | 'tickMs' | 'faults'>,
+    network,
+    properties,
+  }: Omit<ExploredCluster, 'nodes'>,
   used: NodesUsed | undefined,
 ): void {
   if (faults?.insideHandlers === true && (faults.crashes ?? 0) === 0) {
@@ -17,6 +19,17 @@ export function warnOfBlindSpots(
   }
   if ((faults?.splits ?? 0) > 0 && (faults?.partitions ?? []).length === 0) {
     warnOnce('splits has no effect in this exploration: give partitions, too');
+  }
+  const mustDeliver = network === 'fifo' || properties.some(({ kind }) => kind === 'eventually');
+  if (
+    mustDeliver &&
+    faults?.restarts === 'at once' &&
+    (faults.crashes ?? 0) > 0 &&
+    faults.drops === undefined
+  ) {
+    warnOnce(
+      `with restarts: 'at once', no node misses a message in this exploration: give drops, or drops: 0`,
+    );
   }
   if (used === undefined) return;
   if (used.hasReadClock && (ticks ?? 0) > 0 && tickMs === undefined) {

@@ -4,7 +4,7 @@ import { NO_LAB, type Subject } from '../subject/subject.ts';
 import { warnOfBlindSpots } from './blind-spots.ts';
 import type { Exploration } from './exploration.ts';
 
-/** The second search of code that has passed gets at most this many states, and at most this many times those of the first. */
+/** In a lab, the second search of code that has passed gets at most this many states, and at most this many times those of the first. */
 const MOST_STATES_AGAIN = 10_000;
 const MOST_TIMES_AGAIN = 3;
 
@@ -39,6 +39,8 @@ export function checkedSearch<P extends Protocol>(
   const broken = first.properties.find(({ verdict }) => verdict === 'violated');
   if (broken === undefined) {
     if (!first.complete) return first;
+    // A test of one's own may be meant as a proof, so it is complete only if this search is.
+    if (subject.lab === NO_LAB) return inOrder(states);
     const second = inOrder(Math.min(states, MOST_STATES_AGAIN, MOST_TIMES_AGAIN * first.distinct));
     return isBroken(second) ? second : first;
   }
