@@ -31,6 +31,24 @@ test.each<[string, string, Edit[], RegExp]>([
     /no server hears of the first view\. The view service does not wait/,
   ],
   [
+    'B49',
+    'a client that gives a put a new number for a new primary',
+    [
+      [
+        'client.ts',
+        'this.view = message.view.number;',
+        "$& if (this.waiting[0]?.command.kind === 'put') this.number += 1;",
+      ],
+    ],
+    /reads 'first' from x.*repeats a put with the same number/,
+  ],
+  [
+    'C11',
+    'a lease that is a little too long',
+    [['chain-server.ts', 'message.heardOfMs + DEAD_AFTER_MS', '$& + 25']],
+    /with no late message and no new chain.*Add no margin/,
+  ],
+  [
     'D9',
     'a server that confirms no value if it has a later one',
     [

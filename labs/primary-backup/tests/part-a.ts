@@ -16,6 +16,7 @@ import { whyNoBackup } from './causes/lonely-primary.ts';
 import { leaveTimeToCopy, withReadyBackup } from './copy.ts';
 import { MANY_EVENTS, OVER_A_MINUTE_MS } from './long-runs.ts';
 import { aBackupTookOver, aPrimaryWasCutOff, aServerCameBack } from './needs.ts';
+import { crashBoth, heardAtMs, silenceThePrimaryFirst } from './part-a/both-silent.ts';
 import {
   cutOff,
   latestView,
@@ -104,16 +105,21 @@ const aDeadBackupIsReplaced = example({
   guide:
     'Choose the next backup among the servers that were heard of lately. If there is none, the primary is alone.',
   run: async (subject) => {
-    const cluster = service(subject, { servers: 3, invariants });
-    await settleAs(cluster, 's1', 's2');
-    cluster.crash('s3');
-    await cluster.runFor(A_WHILE_MS);
-    expectView(cluster, 's1', 's2', 's3 was idle when it crashed');
-    cluster.crash('s2');
-    await reachView(cluster, 's1', null, 's2 has crashed, and so had s3 before');
-    await cluster.runFor(A_WHILE_MS);
-    cluster.restart('s3');
-    await reachView(cluster, 's1', 's3', 's3 is back');
+    // The cut comes first, so that only code which passes it hears about restarts.
+    for (const isCrash of [false, true]) {
+      const cluster = service(subject, { servers: 3, invariants });
+      await settleAs(cluster, 's1', 's2');
+      if (isCrash) cluster.crash('s3');
+      else cutOff(cluster, 's3');
+      await cluster.runFor(A_WHILE_MS);
+      expectView(cluster, 's1', 's2', 's3 was idle when it fell silent');
+      cluster.crash('s2');
+      await reachView(cluster, 's1', null, 's2 has crashed, and s3 was silent before');
+      await cluster.runFor(A_WHILE_MS);
+      if (isCrash) cluster.restart('s3');
+      else cluster.heal();
+      await reachView(cluster, 's1', 's3', 's3 is back');
+    }
     await expectNoLongerPatience(subject);
     await expectNoHaste(subject);
     await expectOwnClock(subject);
@@ -194,21 +200,12 @@ const anIdleServerIsNeverPrimary = example({
   run: async (subject) => {
     const cluster = service(subject, { servers: 3, invariants });
     await settleAs(cluster, 's1', 's2');
-    // Of two pings that leave together, that of s2 arrives first.
-    const link = { kind: 'link', atMs: cluster.nowMs, to: VIEW_SERVICE } as const;
-    cluster.inject({ ...link, from: 's1', delayMs: 8 });
-    cluster.inject({ ...link, from: 's2', delayMs: 6 });
-    await cluster.runFor(2 * PING_EVERY_MS);
-    cluster.crash('s1');
-    cluster.crash('s2');
+    await crashBoth(cluster, 's2', 's1');
     await cluster.runFor(A_WHILE_MS);
     // The view service may notice one silence before the other, and begin one more view. The rules of views keep s3 from leading it.
     const view = latestView(cluster);
-    const heardAtMs = (server: string): number =>
-      cluster.delivered(({ from, node }) => from === server && node === VIEW_SERVICE).at(-1)
-        ?.atMs ?? 0;
     cluster.expect(
-      view?.data.primary === 's1' || heardAtMs('s2') >= heardAtMs('s1'),
+      view?.data.primary === 's1' || heardAtMs(cluster, 's2') >= heardAtMs(cluster, 's1'),
       `${toldView(view)} begins, though s2 has been silent for longer than s1`,
       view,
       'Promote the backup only if it is alive. A dead one never acknowledges its view, so the primary could not return.',
@@ -359,6 +356,7 @@ const theSilentReturn = example({
     await cluster.runFor(NEXT_VIEW_WITHIN_MS);
     cluster.heal();
     await reachView(cluster, 's1', 's2', 'both were only cut off, and are heard again');
+    await silenceThePrimaryFirst(subject);
   },
 });
 

@@ -13,6 +13,7 @@ import { expectedReadMs, expectedUpdateMs, measuredMs } from './part-c/latency.t
 import type { Asked, Service } from './service.ts';
 import { told } from './told.ts';
 import { wrongServer } from './causes/wrong-server.ts';
+import { becomeHeadWithAWrite } from './part-c/new-head.ts';
 import { confirmAgain } from './part-c/repeated-confirmation.ts';
 import { example } from './test-kinds.ts';
 
@@ -141,7 +142,7 @@ const theHeadFails = example({
 
 const theMiddleFails = example({
   id: 'C5',
-  title: 'a server in the middle fails with writes that it has not passed on',
+  title: 'a server in the middle fails, or becomes head, with writes that it has not passed on',
   reading: failures,
   guide:
     'Keep what you have passed on until you hear that the tail has it: the confirmation of one write says nothing of later ones. A new neighbour gets all of that first, and leaves out what it has already.',
@@ -178,6 +179,7 @@ const theMiddleFails = example({
     expectLinearizable(cluster);
     for (const loss of LOSSES_OF_THE_SECOND_WRITE) await confirmOneOfTwo(subject, loss);
     await confirmAgain(subject);
+    await becomeHeadWithAWrite(subject);
   },
 });
 

@@ -12,12 +12,15 @@ import { Traffic } from './traffic.ts';
 import { chainRules } from '../chain-rules.ts';
 import { chainOf, reachChain } from '../chain.ts';
 import { done, get, put } from '../clients.ts';
+import { outlastTheMaster } from '../part-c/whole-lease.ts';
 import { cutOff, type Service } from '../service.ts';
 
 const LONG_MS = 6 * DEAD_AFTER_MS;
 
 const END = 'DEAD_AFTER_MS after that very ping was sent';
 const TOO_LONG = `The lease ends, but too late: it is longer than DEAD_AFTER_MS, or a timer notices its end. The answer to a ping gives a lease until ${END}. Add no margin, and compare this.now() with that end before each read.`;
+const FROM_THE_NEWS = `The news of a chain gives no lease: the master may not have heard the tail for long. Only the answer to a ping gives one, and it ends ${END}.`;
+const BEGINS_TOO_LATE = `The lease begins too late: at the arrival of the answer, or at a later ping that the master has not heard. Let the answer repeat the time of its ping, and end the lease ${END}.`;
 
 async function readLongAfter(subject: Subject<PrimaryBackup>): Promise<void> {
   const cluster = await chainOf(subject, { servers: 3, clients: 2, invariants: chainRules });
@@ -63,12 +66,12 @@ function wrongLease(cluster: Service, violation: Violation): Finding | undefined
   if (isNewChain && !isAnswer) {
     return {
       sentence: `${answered}, and ${sinceNewsMs} ms after the news of a chain, which answered no ping (#${news.event})`,
-      advice: `The news of a chain gives no lease: the master may not have heard the tail for long. Only the answer to a ping gives one, and it ends ${END}.`,
+      advice: FROM_THE_NEWS,
     };
   }
   return {
     sentence: `${answered}, but only ${sinceNewsMs} ms after the last answer had arrived (#${news.event})`,
-    advice: `The lease begins too late: at the arrival of the answer, or at a later ping that the master has not heard. Let the answer repeat the time of its ping, and end the lease ${END}.`,
+    advice: BEGINS_TOO_LATE,
   };
 }
 
@@ -78,8 +81,18 @@ const endlessLease: Probe = {
   run: readLongAfter,
 };
 
+const longLease: Probe = {
+  sentence: 'In another scene it answers too long as well, with no late message and no new chain',
+  advice: TOO_LONG,
+  run: outlastTheMaster,
+};
+
+function withTheCauseOfALease(test: LabTest): LabTest {
+  const guessed = explainedTest(test, wrongLease);
+  const measured = withProbes(guessed, [FROM_THE_NEWS, BEGINS_TOO_LATE], [longLease]);
+  return withProbes(measured, [TOO_LONG], [endlessLease]);
+}
+
 export const partCWithLeases: readonly LabTest[] = explainedC.map((test) =>
-  test.id === 'C11'
-    ? withProbes(explainedTest(test, wrongLease), [TOO_LONG], [endlessLease])
-    : test,
+  test.id === 'C11' ? withTheCauseOfALease(test) : test,
 );

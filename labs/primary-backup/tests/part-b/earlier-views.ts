@@ -9,6 +9,7 @@ import { leaveTimeToCopy } from '../copy.ts';
 import { expectLinearizable } from '../history.ts';
 import { both, join, pairOfB } from '../pair.ts';
 import { invariants } from '../part-b.ts';
+import { waitForTheNextCopy } from './next-copy.ts';
 import {
   cutOff,
   latestView,
@@ -142,6 +143,43 @@ async function forwardLateToTheSamePair(subject: Subject<PrimaryBackup>): Promis
   await expectValue(cluster, 'c1', 'x', 'ab', why, () => SAME_PAIR);
 }
 
+/** s2 confirms a write and restarts. The confirmation arrives when s2 is backup again, and the same write still waits. */
+async function confirmLateInAnEarlierLife(subject: Subject<PrimaryBackup>): Promise<void> {
+  const cluster = await both(pairOfB, subject, 2);
+  await done(cluster, 'c1', put('x', 'a'));
+  const [atMs, forMs] = [cluster.nowMs, PING_EVERY_MS];
+  cluster.inject({ kind: 'link', atMs, forMs, from: 's2', to: 's1', delayMs: LATE_MS });
+  const write = cluster.request('c1', append('x', 'b'));
+  await cluster.runFor(forMs / 2);
+  cluster.crash('s2');
+  await cluster.runFor(forMs);
+  cluster.restart('s2');
+  await waitForTheNextCopy(cluster, 's2');
+  cluster.cutOneWay('s1', 's2');
+  await cluster.runFor(atMs + LATE_MS + forMs - cluster.nowMs);
+  if (!write.answered) return;
+  cluster.crash('s1');
+  // s1 may not have reported the copy, so the read may stay without an answer.
+  const read = cluster.request('c2', get('x'));
+  await cluster.runFor(NEXT_VIEW_WITHIN_MS);
+  const answeredAtMs = write.answeredAtMs ?? 0;
+  const late = cluster
+    .delivered(({ from, node }) => from === 's2' && node === 's1')
+    .find((act) => act.atMs >= atMs + LATE_MS && act.atMs <= answeredAtMs);
+  const lost =
+    "c1 was told that x holds 'ab', and c2 reads 'a' after s2 has taken over. s2 had got b and restarted, and its new copy lacks b";
+  cluster.expect(
+    read.response?.result !== 'a',
+    late
+      ? `${lost}. s1 answered after it got a message that s2 had sent before the restart (#${late.event})`
+      : lost,
+    read,
+    late
+      ? SAME_PAIR
+      : 'A write that waits when a view begins has to reach the new backup, in the copy or after it. The primary answers it only when the backup has confirmed that in the new view.',
+  );
+}
+
 const lateConfirmation = example({
   id: 'B20',
   title:
@@ -157,13 +195,11 @@ const lateConfirmation = example({
     await cluster.runFor(2 * PING_EVERY_MS);
     cluster.crash('s2');
     await reachView(cluster, 's1', 's3', 's2 has crashed');
-    await cluster.runUntil(() => cluster.outputs('copied').at(-1)?.node === 's3', {
-      withinMs: NEXT_VIEW_WITHIN_MS,
-      what: "the new backup s3 outputs 'copied'",
-    });
+    await waitForTheNextCopy(cluster, 's3');
     await releaseAndCrash(cluster);
     await confirmLateToTheSamePair(subject);
     await forwardLateToTheSamePair(subject);
+    await confirmLateInAnEarlierLife(subject);
   },
 });
 

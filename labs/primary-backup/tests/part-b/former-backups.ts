@@ -9,6 +9,7 @@ import { both, join, pairOfB } from '../pair.ts';
 import { invariants } from '../part-b.ts';
 import { cutOff, NEXT_VIEW_WITHIN_MS, reachView, type Service } from '../service.ts';
 import { example } from '../test-kinds.ts';
+import { writeLateToAFormerPrimary } from './late-write.ts';
 
 const BACKUP_IS_SILENT =
   'A backup answers no client, not even a read: it cannot know whether the primary has gone on without it.';
@@ -80,7 +81,7 @@ async function askTheBackupOfAnother(subject: Subject<PrimaryBackup>): Promise<v
 
 export const formerBackups = example({
   id: 'B50',
-  title: 'the backup of an earlier view neither answers nor confirms a read',
+  title: 'a backup answers no client, and the backup of an earlier view confirms no read',
   reading: pairOfB.reading,
   guide:
     'Only the primary answers clients, and a backup confirms only commands of its present view.',
@@ -88,5 +89,6 @@ export const formerBackups = example({
     await askADroppedBackup(subject);
     await askAFormerPrimary(subject);
     await askTheBackupOfAnother(subject);
+    await writeLateToAFormerPrimary(subject);
   },
 });

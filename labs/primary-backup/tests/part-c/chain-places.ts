@@ -10,6 +10,7 @@ import { ANSWER_WITHIN_MS, answerTo, append, done, expectValue, get, put } from 
 import { expectLinearizable } from '../history.ts';
 import { cutOff } from '../service.ts';
 import { example } from '../test-kinds.ts';
+import { writeLateToAFormerHead } from './late-write.ts';
 
 const work = 'vanrenesse-schneider-2004';
 const reading = { work, section: '3.2, Coping with Server Failures' };
@@ -115,7 +116,8 @@ const onlyTheHeadOrders = example({
 
 const oldWritesAreDropped = example({
   id: 'C18',
-  title: 'a former head that returns to the middle passes none of its old writes on',
+  title:
+    'a former head that returns to the middle passes none of its old writes on, and answers none',
   reading: { work, section: '3.2, Extending a Chain' },
   guide:
     'Empty the list Sent when you copy the state for a new place. The new head gives the numbers of those writes to other writes. And give the state to a new server only when you have it for your present place.',
@@ -141,6 +143,7 @@ const oldWritesAreDropped = example({
     cluster.crash('s3');
     await done(cluster, 'c2', get('x'));
     expectLinearizable(cluster);
+    await writeLateToAFormerHead(subject);
   },
 });
 

@@ -75,13 +75,25 @@ async function pauseTheTail(subject: Subject<PrimaryBackup>, forMs: number): Pro
 }
 
 /** The last ping of the tail s2 comes just before a timer of the master. So the master replaces s2 as early as it may. */
-async function pingJustBeforeATick(subject: Subject<PrimaryBackup>): Promise<void> {
+async function pingJustBeforeATick(subject: Subject<PrimaryBackup>): Promise<Service> {
   const network = { delayMs: MESSAGE_MS };
   const cluster = await chainOf(subject, { servers: 2, clients: 2, network, invariants });
   await done(cluster, 'c1', put('x', 'old'));
   const atMs = (Math.ceil(cluster.nowMs / PING_EVERY_MS) + 1) * PING_EVERY_MS - SHIFT_MS;
   cluster.inject({ kind: 'pause', node: 's2', atMs, forMs: PING_EVERY_MS });
   await cluster.runFor(atMs + PING_EVERY_MS + SHIFT_MS / 2 - cluster.nowMs);
+  return cluster;
+}
+
+/** Fails only if the master has waited long enough, and the tail reads on although no message came late. */
+export async function outlastTheMaster(subject: Subject<PrimaryBackup>): Promise<void> {
+  const cluster = await pingJustBeforeATick(subject);
+  const { read, story, isEarly } = await readAtReplacedTail(cluster, 's2');
+  cluster.expect(isEarly || read.response?.result !== 'old', story, read);
+}
+
+async function replaceAtOnce(subject: Subject<PrimaryBackup>): Promise<void> {
+  const cluster = await pingJustBeforeATick(subject);
   const { read, story, isEarly } = await readAtReplacedTail(cluster, 's2');
   cluster.expect(
     read.response?.result !== 'old',
@@ -119,6 +131,6 @@ export const wholeLease = example({
     // After the short pause, a tick comes just before the lease ends. The long one outlasts the lease.
     for (const forMs of [2 * (PING_EVERY_MS - SHIFT_MS), 2 * DEAD_AFTER_MS])
       await pauseTheTail(subject, forMs);
-    await pingJustBeforeATick(subject);
+    await replaceAtOnce(subject);
   },
 });

@@ -6,7 +6,7 @@ import { ROUND_TRIP_MS } from '../../given.ts';
 import { answerTo, done, get, put } from '../clients.ts';
 import { expectLinearizable } from '../history.ts';
 import { registers } from '../part-d.ts';
-import type { Service } from '../service.ts';
+import { cutOff, type Service } from '../service.ts';
 import { example } from '../test-kinds.ts';
 
 const reading = { work: 'attiya-1995', section: 'the unbounded emulator' };
@@ -79,9 +79,37 @@ async function confirmTwice(cluster: Service): Promise<void> {
   );
 }
 
+/** `writer` and `rival` take the same number. s3 has the value of `rival` when it answers the first question of `writer`. */
+async function hearOfARival(cluster: Service, writer: NodeId, rival: NodeId): Promise<void> {
+  cluster.inject({ kind: 'link', atMs: 0, from: writer, to: 's3', delayMs: ROUND_TRIP_MS });
+  const write = cluster.request(writer, put('x', 'a'));
+  cluster.request(rival, put('x', 'b'));
+  await cluster.runFor(ASKED_MS);
+  for (const server of ['s1', 's2']) cluster.cutOneWay(rival, server);
+  cluster.cutOneWay(writer, 's2');
+  await cluster.runFor(ROUND_TRIP_MS + 1 - ASKED_MS);
+  cluster.cutOneWay(writer, 's3');
+  await cluster.runFor(ROUND_TRIP_MS);
+  // If b is the later write, s3 would not take a. So the writer may count s3 then.
+  if (!write.answered) return;
+  const results: string[] = [];
+  for (const away of ['s1', 's3']) {
+    cluster.heal();
+    for (const node of [writer, rival, away]) cutOff(cluster, node);
+    results.push(await done(cluster, 'c3', get('x')));
+  }
+  cluster.expect(
+    results.join() !== 'b,a',
+    `${writer} has answered x ← a, which came only to s1. Then c3 reads 'b' from s2 and s3, and 'a' from s1 and s2. s3 had answered only the first question of ${writer}, late, and with the b that ${rival} wrote at the same time`,
+    write,
+    'An answer to the first question is no confirmation, even if it has the number of your write: another writer may have taken the same number. Once the second question has begun, ignore answers to the first.',
+  );
+}
+
 const lateConfirmation = example({
   id: 'D15',
-  title: 'neither a late confirmation of an earlier write nor a repeated one completes a write',
+  title:
+    'neither a late answer to an earlier question nor a repeated confirmation completes a write',
   reading,
   guide,
   run: async (subject) => {
@@ -101,6 +129,9 @@ const lateConfirmation = example({
     cluster.heal();
     await answerTo(cluster, write, ' once the network has healed');
     await confirmTwice(registers(subject));
+    // Between equal numbers, the higher name may win, or the lower one.
+    await hearOfARival(registers(subject, { clients: 3 }), 'c1', 'c2');
+    await hearOfARival(registers(subject, { clients: 3 }), 'c2', 'c1');
   },
 });
 

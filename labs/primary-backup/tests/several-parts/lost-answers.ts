@@ -41,24 +41,42 @@ export async function repeatARead(pair: Pair, subject: Subject<PrimaryBackup>): 
   }
 }
 
-/** s2 learns of a write of the empty text from a copy of the state. */
-export async function repeatAnEmptyWrite(
+/** s2 learns of a put from a copy of the state. c2 has replaced its value by then. */
+async function repeatAPut(
   pair: Pair,
   subject: Subject<PrimaryBackup>,
+  value: string,
+  advice: string,
 ): Promise<void> {
   const cluster = await pair.begin(subject, 2);
-  const write = await loseAnswer(cluster, put('x', ''));
+  const write = await loseAnswer(cluster, put('x', value));
   // A write that s1 has not performed yet may still take effect later.
-  if ((await done(cluster, 'c2', get('x'))) !== '') return;
+  if ((await done(cluster, 'c2', get('x'))) !== value) return;
   await done(cluster, 'c2', put('x', 'new'));
   await repeatAtS2(pair, cluster, write);
+  const shown = value === '' ? 'empty text' : `'${value}'`;
   await expectValue(
     cluster,
     'c2',
     'x',
     'new',
-    'c2 wrote it after it had read the empty text of c1. Then s2 took over, and c1 repeated its write there',
-    () =>
-      "A copy has every value and the last answer to each client, also an answer whose result is empty: '' is falsy.",
+    `c2 wrote it after it had read the ${shown} of c1. Then s2 took over, and c1 repeated its write there`,
+    () => advice,
+  );
+}
+
+/** An ordinary put comes first, so that only code which passes it hears about the empty text. */
+export async function repeatPuts(pair: Pair, subject: Subject<PrimaryBackup>): Promise<void> {
+  await repeatAPut(
+    pair,
+    subject,
+    'first',
+    'A put must not take effect twice either: another write may lie between. The client repeats a put with the same number, also at another server, and the copy has the last answer to each client, whatever its command was.',
+  );
+  await repeatAPut(
+    pair,
+    subject,
+    '',
+    "A copy has every value and the last answer to each client, also an answer whose result is empty: '' is falsy.",
   );
 }

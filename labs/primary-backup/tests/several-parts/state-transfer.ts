@@ -7,7 +7,7 @@ import { answerTo, append, done, expectValue, get, put } from '../clients.ts';
 import { leaveTimeToCopy } from '../copy.ts';
 import { both, join, type Pair, pairOfB, pairOfC } from '../pair.ts';
 import { cutOff, NEXT_VIEW_WITHIN_MS } from '../service.ts';
-import { repeatAnEmptyWrite } from './lost-answers.ts';
+import { repeatPuts } from './lost-answers.ts';
 import { example } from '../test-kinds.ts';
 
 /** s2 takes the state, and its confirmation is lost. Then a write comes, so the next copy may be newer than the one that s2 has. */
@@ -158,7 +158,7 @@ function olderEntries(id: string, pair: Pair): LabTest {
       await expectValue(cluster, 'c2', 'x', 'ab', `c1 appended b once ${away}`);
       await expectValue(cluster, 'c2', 'y', '', `c2 wrote the empty text ${away}`);
       await copyACopy(pair, subject);
-      await repeatAnEmptyWrite(pair, subject);
+      await repeatPuts(pair, subject);
     },
   });
 }

@@ -1,6 +1,7 @@
 // Parts B and C: one server has a write that nobody has confirmed, and the members change.
 
 import type { Subject } from '@netsplit/harness';
+import type { NodeId } from '@netsplit/simulator';
 import type { PrimaryBackup } from '../../contract.ts';
 import { MASTER, PING_EVERY_MS, ROUND_TRIP_MS, VIEW_SERVICE } from '../../given.ts';
 import { explained } from '../causes/explained.ts';
@@ -13,9 +14,11 @@ import { withReadyBackup } from '../copy.ts';
 import { expectLinearizable } from '../history.ts';
 import { both, join, pairOfB, pairOfC } from '../pair.ts';
 import { invariants } from '../part-b.ts';
+import { failOverAfterTheCopy } from '../part-b/next-copy.ts';
 import {
   type Asked,
   cutOff,
+  latestView,
   NEXT_VIEW_WITHIN_MS,
   reachView,
   service,
@@ -28,7 +31,7 @@ const reading = { work, section: 'Primary/Backup Protocols' };
 const chainReading = { work, section: '3.2, Coping with Server Failures' };
 
 const REPLACE_ALL =
-  'A copy of the state replaces all that the server had: also the keys and the answers to clients that are not in the copy.';
+  'A copy of the state replaces all that the server had: also the keys and the answers to clients that are not in the copy. If the servers count their writes, the count of the copy replaces the old one, even a higher one.';
 
 /** Only s1 gets the first write of c1, to a new key. So no later copy of the state names that client or that key. */
 function writeToS1Alone(cluster: Service): Asked {
@@ -118,13 +121,32 @@ async function returnWithAsManyCommands(
 ): Promise<void> {
   const other = away === 's1' ? 's2' : 's1';
   const cluster = await both(pairOfB, subject, 2);
+  await leaveWithAWrite(cluster, away, other);
+  await reachView(cluster, other, null, `${VIEW_SERVICE} hears nothing from ${away}`);
+  await cluster.runFor(2 * PING_EVERY_MS);
+  await writeAndTakeBack(cluster, other, away);
+}
+
+/** The backup s2 leaves with a write that s1 keeps waiting. s1 crashes with it, and s3 performs another one alone. */
+async function returnToAnotherPrimary(subject: Subject<PrimaryBackup>): Promise<void> {
+  const cluster = await withReadyBackup(subject, { servers: 3, clients: 2, invariants });
+  await leaveWithAWrite(cluster, 's2', 's1');
+  await failOverAfterTheCopy(cluster, 's1', 's3');
+  // s1 may not have reported the copy.
+  if (latestView(cluster)?.data.primary === 's3') await writeAndTakeBack(cluster, 's3', 's2');
+}
+
+/** `away` gets a write of c1, and cannot tell `other` of it. Then both `away` and c1 are cut off. */
+async function leaveWithAWrite(cluster: Service, away: NodeId, other: NodeId): Promise<void> {
   await done(cluster, 'c1', get('x'));
   cluster.cutOneWay(away, other);
   cluster.request('c1', append('x', 'a'));
   await cluster.runFor(ROUND_TRIP_MS);
   for (const node of ['c1', away]) cutOff(cluster, node);
-  await reachView(cluster, other, null, `${VIEW_SERVICE} hears nothing from ${away}`);
-  await cluster.runFor(2 * PING_EVERY_MS);
+}
+
+/** `other` performs one write alone. Then `away` returns as its backup, and takes over. */
+async function writeAndTakeBack(cluster: Service, other: NodeId, away: NodeId): Promise<void> {
   await done(cluster, 'c2', append('y', 'b'));
   cluster.heal();
   cutOff(cluster, 'c1');
@@ -214,6 +236,7 @@ const formerPrimary = example({
       's3',
     );
     for (const away of ['s1', 's2'] as const) await returnWithAsManyCommands(subject, away);
+    await returnToAnotherPrimary(subject);
   },
 });
 
