@@ -25,6 +25,7 @@ export const witnesses = labTest<Swim>({
     await shareTwoAtOnce(subject);
     await shareWithSimilarNames(subject);
     await shareWithALaterLife(subject);
+    await shareWithASuspect(subject);
     await shareLate(subject);
     await shareInAShrunkenGroup(subject);
     await shareAnother(subject, news('m7', 'suspect', 1), 'incarnation');
@@ -167,6 +168,24 @@ async function shareWithALaterLife(subject: Subject<Swim>): Promise<void> {
     mistake: {
       lasts: waitWith(3, 7),
       advice: `That is the wait with three further witnesses, and there is one. Keep and compare a witness in the same form: if you keep ${by} and look for m3, or the other way round, each hearing counts.`,
+    },
+  });
+}
+
+/** The suspicion of the witness lasts longer, so the group keeps its size. */
+async function shareWithASuspect(subject: Subject<Swim>): Promise<void> {
+  const cluster = await amongPuppets(subject, 7, 'lifeguard');
+  const since = await tell(cluster, [news('m7', 'suspect'), news('m3', 'suspect')]);
+  await tell(cluster, [news('m7', 'suspect', 0, 'm3')], 'm4');
+  await expectWait(cluster, {
+    member: 'm7',
+    since,
+    least: waitWith(1, 7),
+    story: 'm2 suspects m7 and m3, and m1 heard that m3 suspects m7, too',
+    mistake: {
+      lasts: waitWith(0, 7),
+      advice:
+        'That is the wait without a further witness. A suspect is still a member, so count its name in `by` like any other.',
     },
   });
 }
