@@ -60,10 +60,16 @@ function placesOfWork(
 ): readonly FoundFile[] {
   if (layout === 'src') return files;
   const labFolder = posix.dirname(folder);
-  // Copies begin with the same name: `raft (2)`, `src-final`.
-  const near = files.filter(({ path }) => path.startsWith(labFolder));
-  if (!near.some(({ path }) => path === `${labFolder}/contract.ts`)) return near;
-  return near.filter(({ path }) => /^[^/]*\/src/.test(path.slice(labFolder.length)));
+  const hasGivenCode = files.some(({ path }) => path === `${labFolder}/contract.ts`);
+  const around = labFolder.slice(0, labFolder.lastIndexOf('/') + 1);
+  return files.filter(({ path }) => {
+    if (!path.startsWith(around)) return false;
+    const folders = posix.dirname(path.slice(around.length)).split('/');
+    const srcLike = folders.findLast((name) => /src/i.test(name));
+    // A copy of the lab's folder begins with its name: `raft (2)`.
+    if (path.startsWith(labFolder)) return !hasGivenCode || srcLike !== undefined;
+    return layout === 'lab' && srcLike !== undefined && srcLike !== 'src';
+  });
 }
 
 const textOf = ({ content }: FoundFile): string => content.toString().replaceAll('\r\n', '\n');

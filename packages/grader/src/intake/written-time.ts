@@ -13,7 +13,7 @@ const YEAR_LAST = new RegExp(
 );
 /** `Monday, 5 October 2026, 11:48 PM`, as Moodle writes it, and `October 5, 2026 at 11:48 PM`. */
 const DAY_FIRST = new RegExp(
-  String.raw`^(?:\p{L}+(?:-feira)?\.?,? +)?(\d\d?)\.? +(?:de +)?(\p{L}+)\.?,? +(?:de +)?(\d{4})(?: *,)?(?: +(?:at|um|à|a las))? +${TIME}${ZONE}$`,
+  String.raw`^(?:\p{L}+(?:-feira)?\.?,? +)?(\d\d?)\.? +(?:de +)?(\p{L}+)\.?,? +(?:de +)?(\d{4})(?: *,)?(?: +(?:at|um|às?|a las))? +${TIME}${ZONE}$`,
   'iu',
 );
 const MONTH_FIRST = new RegExp(

@@ -123,8 +123,10 @@ function passedOver({ attempt, tests }: StudentGrade): string | undefined {
   if (attempt === undefined || tests.every(({ verdict }) => verdict?.status === 'passed'))
     return undefined;
   const rivals = rivalFiles(attempt.handIn).map((file) => basename(file));
-  // Both lists have the files that a student handed in one by one.
-  return passedOverWarning(rivals.length > 0 ? rivals : attempt.handIn.passedOver);
+  // Both lists have the files that a student handed in one by one. A platform puts a prefix before their names.
+  const { passedOver: paths = [] } = attempt.handIn;
+  const others = paths.filter((path) => !rivals.some((rival) => rival.endsWith(path)));
+  return passedOverWarning([...others, ...rivals]);
 }
 
 /** The roster's groups may be tutorials, whose members each handed in their own work. */

@@ -24,14 +24,17 @@ export function whyUnrunInOneLine(grade: StudentGrade): string | undefined {
   const [first = '', ...rest] = problem.split('\n').map((line) => line.trim());
   const cause = first.endsWith(':')
     ? (rest.find((line) => /^\S*error\b|^\S+:\d+:\d+: /i.test(line)) ?? rest[0])
-    : rest.findLast((line) => /^(\w+Error|panic): /.test(line));
+    : rest.findLast((line) => /^([\w.]+Error|panic): /.test(line));
   return cause === undefined ? first : `${first} ${placeOf(cause, rest)}${cause}`;
 }
 
-/** The file and line of an error, as a prefix. Rust names them below the error, Python in the last frame above, and Go in the error itself. */
+/** A frame of Python in the student's files. The jail has them in `/program`. */
+const OWN_FRAME = /^File "(?:\/program\/|(?![/<]))(?!netsplit\.py")/;
+
+/** The file and line of an error, as a prefix. Rust names them below the error, Python in a frame above, and Go in the error itself. */
 function placeOf(error: string, lines: readonly string[]): string {
   const at = lines.indexOf(error);
-  const frame = lines.slice(0, at).findLast((line) => line.startsWith('File "')) ?? '';
+  const frame = lines.slice(0, at).findLast((line) => OWN_FRAME.test(line)) ?? '';
   const place =
     /^--> ([^\s:]+):(\d+):/.exec(lines[at + 1] ?? '') ?? /([^"/]+)", line (\d+)/.exec(frame);
   return place === null ? '' : `${place[1]}:${place[2]}: `;

@@ -16,6 +16,14 @@ it.each(['in/final.zip', 'in/src.rar', 'in/lab_ada_index(1).ts'])(
   },
 );
 
+it('an archive does not hide another file that may hold the solution', () => {
+  const files = ['in/ada_1_index.ts', 'in/ada_2_final.ts', 'in/ada_3_pictures.7z'];
+  const handIns = [handIn('ada', { files, passedOver: ['final.ts', 'pictures.7z'] })];
+  expect(followUps(book({ handIns, verdicts: verdicts('hash-of-ada', ['B1']) }))[0]?.why).toBe(
+    "the solution may be in 'final.ts' or 'ada_3_pictures.7z', which is not graded",
+  );
+});
+
 it('an archive without a loose index.ts is graded', () => {
   const all = classWith('in/final.zip', 'in/notes.ts');
   expect(receivedOf(all, []).map(({ result }) => result)).toEqual(['graded', 'graded']);

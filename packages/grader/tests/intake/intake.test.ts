@@ -378,6 +378,15 @@ test.each([
   [{ 'index.ts': WORKED, 'dist/index.d.ts': STARTED }, undefined],
   [{ 'raft/src/index.ts': STARTED, 'raft/index.ts': WORKED }, ['raft/index.ts']],
   [{ 'raft/src/index.ts': STARTED, 'raft (2)/src/index.ts': WORKED }, ['raft (2)/src/index.ts']],
+  [{ 'raft/src/index.ts': STARTED, 'src-final/index.ts': WORKED }, ['src-final/index.ts']],
+  [
+    { 'raft/contract.ts': '', 'raft/src/index.ts': STARTED, 'raft/Copy of src/index.ts': WORKED },
+    ['raft/Copy of src/index.ts'],
+  ],
+  [
+    { 'src/raft/contract.ts': '', 'src/raft/src/index.ts': STARTED, 'src/raft/given.ts': WORKED },
+    undefined,
+  ],
   [{ 'raft/src/index.ts': STARTED, 'paxos/src/index.ts': WORKED }, undefined],
   [
     {

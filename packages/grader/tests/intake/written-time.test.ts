@@ -17,6 +17,7 @@ describe('a time is read', () => {
     'Monday, 5 October 2026, 10:10 PM',
     'Montag, 5. Oktober 2026, 22:10',
     'lundi 5 octobre 2026, 22:10',
+    'segunda-feira, 5 de outubro de 2026 às 22:10',
     'segunda-feira, 5 out. 2026, 22:10',
     'October 5, 2026 at 10:10 p.m.',
   ])('%s', (text) => {

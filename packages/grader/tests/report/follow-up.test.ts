@@ -39,6 +39,16 @@ test('follow-up.csv has the error with which a program ended at its start', () =
   );
 });
 
+test('follow-up.csv places an error of Python’s library in the student’s own file', () => {
+  const message = `The program ended at its start.
+  File "/program/node.py", line 2, in <module>
+  File "/usr/lib/python3.13/json/decoder.py", line 363, in raw_decode
+json.decoder.JSONDecodeError: Expecting value`;
+  expect(whyIfAllFail('not-loaded', () => message)).toContain(
+    'node.py:2: json.decoder.JSONDecodeError',
+  );
+});
+
 test('follow-up.csv suspects the starter unless all tests fail by one error', () => {
   expect(whyIfAllFail('threw', () => 'Your OnStart failed with an error.')).toBe(
     'no test passes: all say "Your OnStart failed with an error." (0 points)',
