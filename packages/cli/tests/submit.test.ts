@@ -82,4 +82,9 @@ test('submit says that grading skips a node_modules in src', async () => {
   expect((await typed(lab, 'submit', '.')).stdout).not.toContain('node_modules');
   lab.write('src/node_modules/pause.ts', 'export const PAUSE_MS = 50;');
   expect((await typed(lab, 'submit', '.')).stdout).toContain('Grading skips src/node_modules');
+  lab.remove('src/node_modules');
+  lab.write('src/.vscode/settings.json', '{}');
+  expect((await typed(lab, 'submit', '.')).stdout).not.toContain('Grading skips');
+  lab.write('src/.vscode/pause.ts', 'export const PAUSE_MS = 50;');
+  expect((await typed(lab, 'submit', '.')).stdout).toContain('Grading skips src/.vscode');
 });

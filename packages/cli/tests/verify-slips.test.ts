@@ -25,7 +25,7 @@ test.each([
   ['a run', `${ASKED}\n      cluster.runFor(1);`, 'tests/index.ts:13 does not wait for runFor'],
   [
     'a function of the lab',
-    `${ASKED}\n      async function settle() { await cluster.runFor(1); }\n      settle();`,
+    `${ASKED}\n      async function settle() { await cluster.runFor(1); }\n      settle(); // Was: const settle = () => {};`,
     'tests/index.ts:14 does not wait for settle',
   ],
   [

@@ -10,6 +10,8 @@ const RUNS: ReadonlySet<string> = new Set(['runFor', 'runUntil']);
 
 const CALL_WITHOUT_AWAIT = /\b(?<!(?:await|return|function) [\w.]*)(\w+)\s*[(<]/g;
 
+const COMMENT = /\/\*[^]*?\*\/|(?<![:'"`])\/\/.*/g;
+
 const PUT_AWAIT =
   'Put await before the call. Without it, the test may pass here, and cannot be graded.';
 
@@ -44,7 +46,7 @@ async function missingAwait(
   const files = globSync('**/*.ts', { cwd: folder, exclude: ['**/node_modules', '**/*.test.ts'] })
     .toSorted()
     .map((file) => ({ file, text: readFileSync(join(folder, file), 'utf8') }));
-  const waiting = asyncFunctionsIn(files.map(({ text }) => text).join('\n'));
+  const waiting = asyncFunctionsIn(files.map(({ text }) => text));
   for (const { file, text } of files) {
     // Parsing all tests of a large lab takes seconds.
     const mayLack = text
@@ -64,7 +66,8 @@ async function missingAwait(
 }
 
 /** The names that are declared as async functions, and as nothing else. */
-function asyncFunctionsIn(text: string): ReadonlySet<string | undefined> {
+function asyncFunctionsIn(texts: readonly string[]): ReadonlySet<string | undefined> {
+  const text = texts.map((one) => one.replaceAll(COMMENT, '')).join('\n');
   const namesOf = (pattern: RegExp) => new Set(text.matchAll(pattern).map(([, name]) => name));
   return namesOf(/\b(?:async function |const (?=\w+ = async\b))(\w+)/g).difference(
     namesOf(/(?:(?<!async )\bfunction|\bconst(?! \w+ = async\b)|\blet) (\w+)/g),

@@ -11,6 +11,10 @@ import { hasOwnCode, isStarter } from '../../workspace/own-code.ts';
 import { textIfThere } from '../../workspace/text-if-there.ts';
 import { changedGivenFiles } from './changed-given.ts';
 
+/** Matches the folder of a tool with code in it. The grader reads no such folder. */
+const IN_A_TOOLS_FOLDER =
+  /^.*?\/(?:node_modules|\.(?:idea|vscode|turbo|netsplit))(?=\/.*\.[cm]?[jt]sx?$)/;
+
 /** @throws {InputError} if the student has tested a program last, and has written no TypeScript */
 export function refuseForgottenProgram(lab: Lab, desk: Desk): void {
   const program = lastProgram(lab, desk.progressOf(lab).read());
@@ -31,7 +35,7 @@ export function typeScriptWarnings(
   const program = lastProgram(lab, desk.progressOf(lab).read());
   const source = program && sourceOf(program, desk.cwd);
   const changed = changedGivenFiles(lab);
-  const skipped = files.flatMap(({ path }) => /^.*?\/node_modules(?=\/)/.exec(path) ?? []);
+  const skipped = files.flatMap(({ path }) => IN_A_TOOLS_FOLDER.exec(path) ?? []);
   return [
     ...skipped
       .slice(0, 1)
