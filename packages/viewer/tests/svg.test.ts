@@ -1,3 +1,4 @@
+import { AS_SEARCHED } from '@netsplit/simulator/trace';
 import { describe, expect, it } from 'vitest';
 import { renderLatencyPlot } from '../src/svg/latency-plot.ts';
 import { renderSvg } from '../src/svg/render.ts';
@@ -71,6 +72,11 @@ describe('the picture of a run', () => {
       expect(picture).toContain('seed 7');
       expect(picture).not.toContain('123456');
     }
+  });
+
+  it('names no seed in the title of a search’s run', () => {
+    const trace = new TraceLines(['n1'], { lab: 'raft', seed: AS_SEARCHED }).read();
+    expect(renderSvg(trace)).toContain('A run of raft (times are made up)');
   });
 
   it('breaks a long sentence of a violation into lines', () => {

@@ -1,4 +1,4 @@
-import { sentence, type Trace, type TraceWindow } from '@netsplit/simulator/trace';
+import { AS_SEARCHED, sentence, type Trace, type TraceWindow } from '@netsplit/simulator/trace';
 import { NONE } from '../model/columns.ts';
 import { Geometry, roomForNames } from '../model/geometry.ts';
 import { placeLabels, withChosen } from '../model/label-places.ts';
@@ -196,7 +196,8 @@ function heading(trace: Trace, leftOut: number, hiddenNodes: number): string {
 }
 
 function titleOf({ header, violations }: Trace): string {
-  const run = `A run of ${header.lab ?? 'a cluster'} with ${seedWords(header)}`;
+  const seed = header.seed === AS_SEARCHED ? `(${seedWords(header)})` : `with ${seedWords(header)}`;
+  const run = `A run of ${header.lab ?? 'a cluster'} ${seed}`;
   const [violation] = violations;
   if (violation === undefined) return run;
   return `${run}, which ${violation.isTitle === true ? 'fails' : 'violates'}: ${violation.rule}`;
