@@ -157,9 +157,10 @@ test('the advice names the limit on messages if that may hide a goal', async () 
       {
         kind: 'sometimes',
         name: 'n2 hears',
+        advice: 'Ping each peer.',
         holds: ({ nodes }) => !!nodes['n2']?.fields['hasHeard'],
       },
     ],
   });
-  expect(report).toContain('Raise "messages"');
+  expect(report).toMatch(/Raise "messages".*Ping each peer/);
 });

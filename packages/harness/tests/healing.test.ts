@@ -77,5 +77,5 @@ test('the time for the goal begins when a slow link has carried its backlog', as
       liveness: { ...liveness, goal: (cluster) => cluster.delivered().length >= wanted },
     }).run(subjectOf({ server: Greeter }), { seed: 1, runs: 3 });
   await run(2);
-  await expect(run(3)).rejects.toThrow('did not happen');
+  await expect(run(3)).rejects.toThrow(/limit includes \d+ ms for the backlog/);
 });

@@ -1,5 +1,5 @@
 import { Node, type NodeId } from '@netsplit/simulator';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import {
   clusterExploration,
   type Exploration,
@@ -173,9 +173,18 @@ describe('an exhaustive test whose orders of keys are many more than its states'
   });
 
   test('is no proof if its limit ends the search of all orders', async () => {
+    const warn = vi.spyOn(console, 'warn').mockImplementation(() => {});
+    onTestFinished(() => warn.mockRestore());
     expect(await resultOf({ ...explore, states: 100 }, Full)).toMatchObject({
       status: 'passed',
       explored: { complete: false },
+    });
+    expect(warn.mock.calls.join()).toContain('give keepsOrder: false');
+  });
+
+  test('is a proof for one order if its author says that no other matters', async () => {
+    expect(await resultOf({ ...explore, states: 100, keepsOrder: false }, Full)).toMatchObject({
+      explored: { complete: true },
     });
   });
 });

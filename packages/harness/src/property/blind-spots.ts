@@ -20,13 +20,10 @@ export function warnOfBlindSpots(
   if ((faults?.splits ?? 0) > 0 && (faults?.partitions ?? []).length === 0) {
     warnOnce('splits has no effect in this exploration: give partitions, too');
   }
-  const mustDeliver = network === 'fifo' || properties.some(({ kind }) => kind === 'eventually');
-  if (
-    mustDeliver &&
-    faults?.restarts === 'at once' &&
-    (faults.crashes ?? 0) > 0 &&
-    faults.drops === undefined
-  ) {
+  const { restarts, crashes = 0, drops, partitions = [] } = faults ?? {};
+  const hasGoal = network !== 'set' && properties.some(({ kind }) => kind === 'eventually');
+  const losesNothing = drops === undefined && partitions.length === 0;
+  if (restarts === 'at once' && crashes > 0 && losesNothing && (network === 'fifo' || hasGoal)) {
     warnOnce(
       `with restarts: 'at once', no node misses a message in this exploration: give drops, or drops: 0`,
     );

@@ -25,10 +25,14 @@ export async function runCase<P extends Protocol>(
     cluster.heal();
     resumeAll(cluster, faults);
     await restartAll(cluster, spec.scene.crashStop ? faults.flatMap(stoppedBy) : []);
+    // A lab's limit is tried on its solutions, and its records depend on it.
+    const extraMs = subject.lab === NO_LAB ? backlogMs(cluster) : 0;
     await cluster.runUntil(() => withoutSentence(goal(cluster, scene)), {
-      // A lab's limit is tried on its solutions, and its records depend on it.
-      withinMs: withinMs + (subject.lab === NO_LAB ? backlogMs(cluster) : 0),
-      what,
+      withinMs: withinMs + extraMs,
+      what:
+        extraMs === 0
+          ? what
+          : `${what} (the limit includes ${extraMs} ms for the backlog of a slow link)`,
       cause: () => liveness.cause?.(cluster),
     });
   }

@@ -1,10 +1,11 @@
 import type { ClusterResult, ClusterSearch } from '@netsplit/explorer';
+import { warnOnce } from '@netsplit/simulator/parts';
 import type { Protocol } from '../contract/contract.ts';
 import { NO_LAB, type Subject } from '../subject/subject.ts';
 import { warnOfBlindSpots } from './blind-spots.ts';
 import type { Exploration } from './exploration.ts';
 
-/** In a lab, the second search of code that has passed gets at most this many states, and at most this many times those of the first. */
+/** In a lab or with `keepsOrder: false`, the second search of code that has passed gets at most this many states, and at most this many times those of the first. */
 const MOST_STATES_AGAIN = 10_000;
 const MOST_TIMES_AGAIN = 3;
 
@@ -40,7 +41,8 @@ export function checkedSearch<P extends Protocol>(
   if (broken === undefined) {
     if (!first.complete) return first;
     // A test of one's own may be meant as a proof, so it is complete only if this search is.
-    if (subject.lab === NO_LAB) return inOrder(states);
+    if (subject.lab === NO_LAB && cluster.keepsOrder === undefined)
+      return warnIfCut(inOrder(states));
     const second = inOrder(Math.min(states, MOST_STATES_AGAIN, MOST_TIMES_AGAIN * first.distinct));
     return isBroken(second) ? second : first;
   }
@@ -52,6 +54,15 @@ export function checkedSearch<P extends Protocol>(
     ({ name, verdict }) => name === broken.name && verdict === 'unknown',
   );
   return isUndecided && !isBroken(second) ? first : second;
+}
+
+function warnIfCut(inOrder: ClusterResult): ClusterResult {
+  if (inOrder.bound === 'states') {
+    warnOnce(
+      'an exploration has tried all states, but not each order of the keys in their objects, Maps and Sets: raise states, or give keepsOrder: false if no node depends on that order',
+    );
+  }
+  return inOrder;
 }
 
 /** A test asks that its `sometimes` properties are met within its limit on messages. Otherwise code that only sends would pass. */

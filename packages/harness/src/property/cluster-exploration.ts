@@ -143,14 +143,18 @@ async function exploreAll<P extends Protocol>(
     await playBroken(subject, { ...spec.explore, seed }, broken as BrokenProperty, {
       violates: spec.violates,
       properties: spec.explore.properties,
-      ...(mayBeHidden && { advice: beyondTheLimit(spec.explore) }),
+      ...(mayBeHidden && { advice: beyondTheLimit(spec.explore, broken.name) }),
     });
   });
   return { ...session.report(), ...(seen === undefined ? {} : { explored: seen }) };
 }
 
-function beyondTheLimit({ messages }: Pick<Exploration, 'messages'>): string {
-  return `The search left out the states with more messages under way than ${messages}, and this may happen only there. Raise "messages". If it still fails, find the code that should make this happen.`;
+function beyondTheLimit(
+  { messages, properties }: Pick<Exploration, 'messages' | 'properties'>,
+  name: string,
+): string {
+  const own = properties.find((one) => one.name === name)?.advice;
+  return `The search left out the states with more messages under way than ${messages}, and this may happen only there. Raise "messages". ${own ?? 'If it still fails, find the code that should make this happen.'}`;
 }
 
 /** Whether the code passes the scene in virtual time. */

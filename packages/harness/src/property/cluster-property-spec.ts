@@ -39,7 +39,7 @@ export type CompletePropertySpec<P extends Protocol> = ClusterPropertySpec<P> &
 export interface Liveness<P extends Protocol = Protocol> {
   /** Checked at the healing, once crashed nodes have restarted, and after every later event. The run ends when it holds. */
   goal(cluster: Cluster<P>, scene: SceneCase<P>): boolean;
-  /** Virtual milliseconds after healing. Outside of a lab, the time until a link with little bandwidth has carried its backlog is added. */
+  /** Virtual milliseconds after healing. Outside of a lab, if a fault has limited a link's bandwidth, the time until the messages under way have arrived is added. */
   readonly withinMs: number;
   /** The goal as a sentence: `every request is answered`. */
   readonly what: string;

@@ -65,7 +65,9 @@ export async function playOut<P extends Protocol>(
   };
 
   const crash = (node: NodeId, when: Pick<Crash, 'afterEffects' | 'evenIfDown'> = {}) => {
-    const disk = faults?.disk === undefined ? {} : { disk: faults.disk };
+    // A trace names no default.
+    const disk =
+      faults?.disk === undefined || faults.disk === 'synced' ? {} : { disk: faults.disk };
     return injectFault({ kind: 'crash', atMs: cluster.nowMs, node, ...when, ...disk });
   };
 
