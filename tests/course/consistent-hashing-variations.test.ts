@@ -58,6 +58,25 @@ const DESIGNS: readonly (readonly [name: string, ids: string, ...edits: Edit[]])
       '$& for (const repair of this.repairs.splice(0)) this.store(...repair, REPAIR);',
     ],
   ],
+  [
+    'a read that asks for the names of the versions first',
+    'F5',
+    NO_REPAIR,
+    [
+      'member.ts',
+      "case 'fetch': {",
+      `case 'names': {
+        const own = this.allOf(message.key);
+        if (isSame(own, message.names)) this.answered(message.purpose, from, own);
+        else this.send(from, { ...message, kind: 'fetch' });
+        return;
+      }
+      $& if (message.names === undefined) {
+        const names = this.allOf(message.key).map(({ dot }) => ({ dot }));
+        return this.send(from, { ...message, kind: 'names', names });
+      }`,
+    ],
+  ],
   ['retries on a common tick', 'G1', retryAfter('20 - (this.now() % 20)')],
   ['a retry each second', 'G1', retryAfter('1000')],
   [

@@ -1,20 +1,15 @@
 import type { Subject } from '@netsplit/harness';
 import type { ConsistentHashing } from '../../contract.ts';
-import { COPIES, KEEPERS, others, STAND_INS } from '../five.ts';
+import { COPIES, KEEPERS, STAND_INS } from '../five.ts';
+import { storeWithOneCurrentKeeper } from '../part-f/one-current-keeper.ts';
 import { found, keepersOf, kept, listed, stored, storeOf } from '../store.ts';
 
-const [WRITER = '', ...STALE] = KEEPERS;
+const STALE = KEEPERS.slice(1);
 const [READER = ''] = STAND_INS;
 
 /** Two keepers have missed a write. No keeper reaches another, so a comparison cannot do the work of the read. */
 export async function repairTwoKeepersByARead(subject: Subject<ConsistentHashing>): Promise<void> {
-  const store = await storeOf(subject, { nodes: 5, copies: COPIES });
-  store.partition([WRITER], others(WRITER));
-  await stored(store, WRITER, 'k1', 'one');
-  // The cut has to drop the copies of the write that are under way.
-  await store.runFor(330);
-  store.heal();
-  for (const from of KEEPERS) for (const to of KEEPERS) if (to !== from) store.cutOneWay(from, to);
+  const store = await storeWithOneCurrentKeeper(subject);
   await found(store, READER, 'k1', COPIES);
   await store.runFor(1000);
   for (const keeper of STALE) {

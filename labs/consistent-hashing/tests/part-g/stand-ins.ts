@@ -1,6 +1,7 @@
 import { labTest, type Subject } from '@netsplit/harness';
 import type { ConsistentHashing } from '../../contract.ts';
 import { COPIES, FIVE, others, STAND_INS } from '../five.ts';
+import { repairWhileAKeeperIsAway } from '../part-f/one-current-keeper.ts';
 import { expectReaderRepaired } from '../part-f/stale-reader.ts';
 import {
   allIn,
@@ -58,12 +59,17 @@ export const aStandInHoldsOnlyHints = labTest<ConsistentHashing>({
     await expectReaderRepaired(
       subject,
       { r: COPIES, sloppy: true },
-      'A sloppy get repairs stale keepers as a strict one does. Leave out only the stand-ins.',
+      'A sloppy get repairs stale keepers as a strict one does. Leave out only the stand-ins. The member that asked may be a stale keeper itself.',
     );
     await readBesideALongerKey(subject);
     await readHintsOfSeveralKeys(subject);
     await replaceACopyByAHint(subject);
     await repairTwoKeepersByARead(subject);
+    await repairWhileAKeeperIsAway(
+      subject,
+      { r: COPIES, sloppy: true },
+      'A get repairs the stale keepers that have answered, also if a stand-in has answered for another keeper. Do not wait for the silent keeper.',
+    );
     await repairAKeeperFromAHint(subject);
     await askNoKeeperToStandIn(subject);
   },
