@@ -271,6 +271,21 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
     ],
   ],
   [
+    'a handover that waits for too many keepers, beside comparisons without a reply',
+    'F8',
+    /got a reply from each keeper.*a small ring has fewer/,
+    [
+      'member.ts',
+      '!keepers.every((one) => handover.confirmed.has(one))',
+      'handover.confirmed.size < this.copies',
+    ],
+    [
+      'member.ts',
+      'this.compareWithSomebody();',
+      "this.send(FOUNDER, { kind: 'show', all: [...this.kept] });",
+    ],
+  ],
+  [
     'a leaving node that ignores confirmations',
     'F8',
     /no message was lost.*although it is no member/,

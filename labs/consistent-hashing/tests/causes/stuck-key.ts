@@ -5,7 +5,14 @@ import type { NodeId } from '@netsplit/simulator';
 import type { ConsistentHashing } from '../../contract.ts';
 import { type Asked, EVENTUALLY_MS, eventually, keepersOf, kept } from '../store.ts';
 import { misplaced, type Store } from '../store.ts';
-import { contains, isRecent, type Item, replyTo, whyStillHeld } from './sent-values.ts';
+import {
+  contains,
+  isRecent,
+  type Item,
+  replyTo,
+  unconfirmed,
+  whyStillHeld,
+} from './sent-values.ts';
 import { whyUnanswered } from './unanswered.ts';
 
 type Cause = StallCause<ConsistentHashing>;
@@ -13,6 +20,9 @@ type Cause = StallCause<ConsistentHashing>;
 const ignoredReply = (node: NodeId): string =>
   `The reply does not make ${node} delete the key. Compare it with what ${node} waits for: it has to confirm this key and this handover, also when the key arrives for the second time. ` +
   `Then check that ${node} handles it, even if ${node} is no member any more, and deletes its copy.`;
+
+const AFTER_A_LEAVE =
+  'Look for keys to hand over by a timer, and not only in onMembers. Keep that timer running when this.isMember() is false, also after done.';
 
 /** Like `expectKept` with one copy, for runs in which no message is lost and nobody has read the values. */
 export async function expectHandedOver(
@@ -99,13 +109,21 @@ function whyHeld(
   item: Item,
 ): Cause | undefined {
   const last = store.sent(({ node, message }) => node === holder && contains(message, item)).at(-1);
-  if (last !== undefined && isRecent(store, last)) {
-    const cause = whyStillHeld(store, holder, item);
-    return cause && { ...cause, advice: cause.advice ?? ignoredReply(holder) };
-  }
   const arrival = store
     .delivered(({ node, message }) => node === holder && contains(message, item))
     .at(-1);
+  if (last !== undefined && isRecent(store, last)) {
+    const silence = unconfirmed(store, holder, item);
+    if (silence !== undefined && arrival !== undefined && !members.includes(holder)) {
+      return {
+        ...silence,
+        sentence: `${holder} has left, and got the value in #${arrival.event}. ${silence.sentence}`,
+        advice: `Look at that message. If it is a handover, let its receiver store and confirm it, also if it has the value already. If it is a comparison of part G, ${holder} sends no handover. ${AFTER_A_LEAVE}`,
+      };
+    }
+    const cause = whyStillHeld(store, holder, item);
+    return cause && { ...cause, advice: cause.advice ?? ignoredReply(holder) };
+  }
   const isSentOn = last !== undefined && last.event >= (arrival?.event ?? 0);
   const story = isSentOn
     ? `sent it last in #${last.event}, and has not sent it again`
@@ -116,7 +134,7 @@ function whyHeld(
     sentence: `${holder} still has "${item.value}": it ${story}`,
     at: isSentOn ? last : arrival,
     advice: !members.includes(holder)
-      ? `${holder} has left, but a member that has not heard of that may still send it a key. Look for keys to hand over by a timer, and not only in onMembers. Keep that timer running when this.isMember() is false, also after done.`
+      ? `${holder} has left, but a member that has not heard of that may still send it a key. ${AFTER_A_LEAVE}`
       : isSentOn
         ? `Let the receiver confirm the key, and let ${holder} delete its copy then. Until then, send the key again by a timer.`
         : `${holder} does not notice that the key has another owner. If you store the ring, build it anew in onMembers. Check every key against the ring then, and also by a timer: a key may arrive after the change.`,

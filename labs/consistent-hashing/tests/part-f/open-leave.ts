@@ -3,6 +3,7 @@
 import type { StallCause } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { ConsistentHashing } from '../../contract.ts';
+import { confirmedByAll } from '../causes/ended-handover.ts';
 import { contains, isRecent, type Item, unconfirmed } from '../causes/sent-values.ts';
 import { type Asked, EVENTUALLY_MS, type Store } from '../store.ts';
 
@@ -23,7 +24,7 @@ export async function expectHandoverEnds(
   handover: Handover,
 ): Promise<void> {
   const { node } = leave;
-  const { key, story, advice } = handover;
+  const { key, keepers, story, advice } = handover;
   const atMs = store.nowMs + EVENTUALLY_MS - 100;
   const look = store.request(node, { kind: 'look', key }, { atMs });
   await store.runUntil(() => leave.answered, {
@@ -39,11 +40,14 @@ export async function expectHandoverEnds(
             'Keep the id of a leave until you answer it, also when the members change. Whenever you delete a key, check whether it was the last one, and then answer done.',
         };
       }
-      const cause = unconfirmed(store, node, handover) ?? whyNotArrived(store, leave, handover);
+      const cause =
+        confirmedByAll(store, leave, handover, keepers) ??
+        unconfirmed(store, node, handover) ??
+        whyNotArrived(store, leave, handover);
       const sentence = `${story}. ${node} still has ${key}`;
       return cause === undefined
         ? { sentence, at: leave, advice }
-        : { ...cause, sentence: `${sentence}. ${cause.sentence}` };
+        : { advice, ...cause, sentence: `${sentence}. ${cause.sentence}` };
     },
   });
 }
