@@ -1,5 +1,5 @@
 import { hostNode, Node, type NodeClass, type NodeId } from '@netsplit/simulator';
-import { describe, expect, test } from 'vitest';
+import { assert, describe, expect, test } from 'vitest';
 import {
   exploreCluster,
   SpaceFailure,
@@ -126,7 +126,9 @@ test('a search refuses to go on from one that has left out deliveries which it n
   const goal = { name: 'anything', holds: () => true };
   const from = (more: Partial<ExploredCluster>) => {
     const first = cluster(Pinger, { properties: [{ kind: 'sometimes', ...goal }], ...more });
-    return { state: exploreCluster(first).properties[0]!.run!.steps[0]!.state };
+    const start = exploreCluster(first).properties[0]?.run?.steps[0];
+    assert(start);
+    return { state: start.state };
   };
   const properties = [{ kind: 'eventually', ...goal }] as const;
   expect(() => exploreCluster(cluster(Pinger, { from: from({}), properties }))).toThrow(

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { ClusterState } from '@netsplit/explorer';
 import { Node, type NodeClass, type RequestId } from '@netsplit/simulator';
-import { expect, onTestFinished, test } from 'vitest';
+import { assert, expect, onTestFinished, test } from 'vitest';
 import {
   clusterExploration,
   type Exploration,
@@ -28,17 +28,24 @@ async function reportOf(node: NodeClass, more: Partial<Exploration>): Promise<st
   const traceDir = mkdtempSync(join(tmpdir(), 'netsplit-explored-'));
   onTestFinished(() => rmSync(traceDir, { recursive: true }));
   const explore = { nodes: { n1: 'node' }, requests: [ASK], properties: [], ...more };
-  const tests = [
-    clusterExploration({ id: 'A1', title: 'it', reading, violates: 'it holds', explore }),
-  ];
+  const searched = clusterExploration({
+    id: 'A1',
+    title: 'it',
+    reading,
+    violates: 'it holds',
+    explore,
+  });
+  const tests = [searched];
   const subject = subjectOf({ node });
   const [result] = await runTests({ tests, subject, traceDir });
   expect(result?.status).toBe('failed');
   const search = subject.search(explore, {});
   search.advance();
+  const [broken] = search.result().properties;
+  assert(broken);
   const traces = [
-    readFileSync(result!.failure!.traceFile!, 'utf8'),
-    await recordBroken(tests[0]!, subject, explore, search.result().properties[0]!),
+    readFileSync(result?.failure?.traceFile ?? '', 'utf8'),
+    await recordBroken(searched, subject, explore, broken),
   ];
   const [ofTest, ofExplore] = traces.map((trace) => trace.match(/^\{"n":.*/gm));
   expect(ofTest).not.toBeNull();
@@ -90,7 +97,7 @@ test.for([{}, { restarts: 'at once' }] as const)(
       }
     }
     const keepsX = (state: ClusterState): boolean =>
-      answersOf(state).length === 0 || Object.values(state.nodes['n1']!.disk).includes('x');
+      answersOf(state).length === 0 || Object.values(state.nodes['n1']?.disk ?? {}).includes('x');
     const explore = (crashes: number) => ({
       nodes: { n1: 'node' },
       requests: [ASK],
