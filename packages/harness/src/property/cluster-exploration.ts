@@ -154,7 +154,7 @@ function beyondTheLimit(
   name: string,
 ): string {
   const own = properties.find((one) => one.name === name)?.advice;
-  return `The search left out the states with more messages under way than ${messages}, and this may happen only there. Raise "messages". ${own ?? 'If it still fails, find the code that should make this happen.'}`;
+  return `The search left out the states with more messages under way than ${messages}, and one of them may meet the goal. Raise "messages". ${own ?? 'If it still fails, find the code that should make this happen.'}`;
 }
 
 /** Whether the code passes the scene in virtual time. */
