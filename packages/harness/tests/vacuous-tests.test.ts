@@ -238,7 +238,7 @@ test.each<[string, () => unknown]>([
     () => exploreReporters({ ticks: 0, outputs: [], faults: { insideHandlers: true } }),
   ],
   [
-    'no node misses a message',
+    'misses no message',
     () =>
       exploreReporters({
         ticks: 0,

@@ -25,7 +25,7 @@ export function warnOfBlindSpots(
   const losesNothing = drops === undefined && partitions.length === 0;
   if (restarts === 'at once' && crashes > 0 && losesNothing && (network === 'fifo' || hasGoal)) {
     warnOnce(
-      `with restarts: 'at once', no node misses a message in this exploration: give drops, or drops: 0`,
+      `a node that restarts 'at once' misses no message, which may hide a run of this exploration: give drops, or drops: 0`,
     );
   }
   if (used === undefined) return;
