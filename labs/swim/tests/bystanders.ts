@@ -12,7 +12,7 @@ import { expectAProbeInEachPeriod } from './turns.ts';
 /** The member that asks for the errand of {@link keepTheErrand}. */
 export const ASKER = 'm21';
 
-/** What an update says, as in "m1 heard that m4 failed". */
+/** An update in words: "m4 failed". */
 export function whatHappened({ member, state }: Pick<Update, 'member' | 'state'>): string {
   if (state === 'confirmed') return `${member} failed`;
   return state === 'left' ? `${member} left` : `${member} is ${state}`;
