@@ -3,7 +3,7 @@ import { warnOnce } from '@netsplit/simulator/parts';
 import { expect, test, vi } from 'vitest';
 import { warnOfBlindSpots } from '../src/property/blind-spots.ts';
 
-vi.mock('@netsplit/simulator/parts', () => ({ warnOnce: vi.fn() }));
+vi.mock('@netsplit/simulator/parts', () => ({ warnOnce: vi.fn<typeof warnOnce>() }));
 
 test.for([
   ['multiset', 'eventually', {}, 1],
