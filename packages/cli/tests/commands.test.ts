@@ -367,6 +367,30 @@ describe('netsplit verify', () => {
     expect(stdout).toContain('starter/index.ts:4 TS2322');
     expect(exitCode).toBe(1);
   });
+
+  test('fails a lab that could not be handed out as a variant in some term', async () => {
+    const lab = new NearLab();
+    const verified = (points: object) => {
+      lab.write('variants/points.json', JSON.stringify(points));
+      return lab.netsplit(['verify', '.', '--runs', '1']);
+    };
+    const diff = (from: string, to: string): string =>
+      `--- a/solution/word.ts\n+++ b/solution/word.ts\n@@ -1 +1 @@\n-// ${from}\n+// ${to}\n`;
+    lab.write('solution/word.ts', "// 'one'\n");
+    lab.write('variants/first.diff', diff("'one'", 'two'));
+    lab.write('variants/second.diff', diff('two', 'three'));
+    const behaviours = (sometimes: boolean): object[] => [
+      { id: 'first', says: '', change: 'first.diff', sometimes },
+      { id: 'second', says: '', change: 'second.diff' },
+    ];
+    expect((await verified({ behaviours: behaviours(false) })).exitCode).toBe(0);
+    const unfit = await verified({ behaviours: behaviours(true) });
+    expect(unfit.stdout).toContain('variants/second.diff no longer fits solution/word.ts');
+    expect(unfit.exitCode).toBe(1);
+    expect((await verified({ names: { word: ['other', 'one'] } })).stdout).toContain(
+      "solution/word.ts already uses the word 'one'",
+    );
+  });
 });
 
 describe('netsplit view', () => {

@@ -23,11 +23,7 @@ export interface VariedLab {
  * is already used
  */
 export async function applyVariant(lab: Lab, choices: Choices): Promise<VariedLab> {
-  const given = [...(await labFiles(lab))].filter(([path]) => !path.startsWith('src/'));
-  const files = new Map([...given, ...staffFiles(lab)]);
-  const manifest = textOf(lab.dir, 'package.json');
-  if (manifest !== undefined) files.set('package.json', manifest);
-  const { varied, lostMutants } = variedFiles(lab, files, choices);
+  const { varied, lostMutants } = variedFiles(lab, await filesToVary(lab), choices);
   const dir = mkdtempSync(join(tmpdir(), `netsplit-${lab.name}-`));
   for (const [path, text] of varied) {
     mkdirSync(join(dir, dirname(path)), { recursive: true });
@@ -37,6 +33,28 @@ export async function applyVariant(lab: Lab, choices: Choices): Promise<VariedLa
   return { lab: labAt(dir), lostMutants, clear };
 }
 
+/** The published files that a variant is made from. */
+export async function filesToVary(lab: Lab): Promise<Files> {
+  const given = [...(await labFiles(lab))].filter(([path]) => !path.startsWith('src/'));
+  const files = new Map([...given, ...staffFiles(lab)]);
+  const manifest = textOf(lab.dir, 'package.json');
+  if (manifest !== undefined) files.set('package.json', manifest);
+  return files;
+}
+
+/** @throws {HandoutRefused} if a file already uses one of the new names */
+export function refuseUsedNames(
+  lab: Pick<Lab, 'name'>,
+  files: Files,
+  names: Choices['names'],
+): void {
+  for (const [path, text] of files) {
+    const word = usedName(text, names);
+    if (word === undefined) continue;
+    throw new HandoutRefused(`${lab.name}: ${path} already uses the word '${word}'.`);
+  }
+}
+
 /** The files of a term's variant. */
 export function variedFiles(
   lab: Pick<Lab, 'name' | 'dir'>,
@@ -44,11 +62,7 @@ export function variedFiles(
   choices: Choices,
 ): { readonly varied: Files; readonly lostMutants: readonly string[] } {
   const { names } = choices;
-  for (const [path, text] of files) {
-    const word = usedName(text, names);
-    if (word === undefined) continue;
-    throw new HandoutRefused(`${lab.name}: ${path} already uses the word '${word}'.`);
-  }
+  refuseUsedNames(lab, files, names);
   const sources = new Map([...files].filter(([path]) => !path.startsWith('mutants/')));
   const changed = withChanges(lab, sources, choices);
   if (changed === undefined) throw new HandoutRefused(`${lab.name}: its variant cannot be made.`);
@@ -66,7 +80,7 @@ export function variedFiles(
 }
 
 /** Applies all changes of the term. If one does not fit, throws an error or, with `mayFail`, returns undefined. */
-function withChanges(
+export function withChanges(
   lab: Pick<Lab, 'name' | 'dir'>,
   files: Files,
   { behaviours }: Choices,

@@ -5,8 +5,8 @@ import type { LabTest, Scenario, Subject } from '@netsplit/harness';
 import { loadScenarios } from '../../workspace/lab-code.ts';
 
 /**
- * Checks that the files of a lab agree with each other: types, `lab.json` beside the tests, and scenarios whose captions stand at
- * events. Returns a sentence for each place where they do not.
+ * Checks that the files of a lab agree with each other: types, `lab.json` beside the tests, scenarios whose captions stand at
+ * events, and variants that fit. Returns a sentence for each place where they do not.
  */
 export async function disagreements(
   lab: Lab,
@@ -18,7 +18,15 @@ export async function disagreements(
     ...wrongEntries(lab, tests),
     ...scenariosOfOneSide(lab, scenarios),
     ...(await strayScenarios(lab, scenarios)),
+    ...(await unfitVariants(lab)),
   ];
+}
+
+async function unfitVariants(lab: Lab): Promise<readonly string[]> {
+  if (!existsSync(join(lab.dir, 'variants/points.json'))) return [];
+  const { whyNoVariant } = await import('@netsplit/handout');
+  const why = await whyNoVariant(lab);
+  return why === undefined ? [] : [`handout --variant would refuse the lab. ${why}`];
 }
 
 /** Folders whose code students read or write. The rest of a lab is checked by its author's editor. */
