@@ -378,4 +378,32 @@ export const HTTP: readonly Habit[] = [
      return headers.get('x-a');`,
     '12',
   ],
+  [
+    'the signal of a request aborts when its client gives up',
+    `const url = await serve(async (q) => { if (q.url === '/read') await read(q);
+     await sleep(500, 0, { signal: q.signal }).catch((e) => seen.push(e.cause.name)); });
+     for (const path of ['/read', '/unread']) await fetch(url + path, { signal: AbortSignal.timeout(50) }).catch(() => {});
+     await sleep(20);`,
+    ['AbortError', 'AbortError'],
+  ],
+  [
+    'the signal of a request has aborted before its first use',
+    `const url = await serve(async (q) => { if (q.url === '/read') await read(q); await sleep(80); seen.push(q.signal.aborted); });
+     for (const path of ['/read', '/unread']) await fetch(url + path, { signal: AbortSignal.timeout(50) }).catch(() => {});
+     await sleep(80);`,
+    [true, true],
+  ],
+  [
+    'the signal of an answered request does not abort',
+    `const url = await serve(async (q, r) => { const early = q.url === '/early' && q.signal; r.end();
+     await sleep(10); q.socket.destroy(); await sleep(10); seen.push((early || q.signal).aborted); });
+     for (const path of ['/early', '/late']) { await text(url + path); await sleep(50); }`,
+    [false, false],
+  ],
+  [
+    'the signal of a request aborts when a loop leaves its body',
+    `const url = await serve(async (q, r) => { const { signal } = q; for await (const _ of q) break; r.end(String(signal.aborted)); });
+     return text(url, { method: 'POST', body: 'a' });`,
+    'true',
+  ],
 ];

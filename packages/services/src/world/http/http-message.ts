@@ -4,6 +4,7 @@ import type { HttpRequest, HttpResponse } from './http-data.ts';
 import type { HttpSocket } from './http-socket.ts';
 import { jobs } from '../jobs.ts';
 import { Readable } from '../readable.ts';
+import { AbortController } from '../signals.ts';
 
 /** An incoming HTTP message: a request at a server, a response at a client. Its body arrives when the service reads it. */
 export class IncomingMessage extends Readable {
@@ -18,6 +19,8 @@ export class IncomingMessage extends Readable {
   readonly statusCode: number | undefined;
   readonly statusMessage: string | undefined;
   readonly socket: HttpSocket;
+  #controller: AbortController | undefined;
+  #isAnswered = false;
 
   constructor(socket: HttpSocket, message: HttpRequest | HttpResponse) {
     super();
@@ -47,6 +50,24 @@ export class IncomingMessage extends Readable {
     return this.socket;
   }
 
+  /** Aborts when the connection closes before the answer, or when the body is given up. */
+  get signal(): AbortSignal {
+    if (this.#controller !== undefined) return this.#controller.signal;
+    this.#controller = new AbortController();
+    const isCutOff = this.socket.destroyed && !this.#isAnswered;
+    if (isCutOff || (this.destroyed && !this.readableEnded)) this.#abort();
+    else if (!this.#isAnswered) this.socket.once('close', this.#abort);
+    return this.#controller.signal;
+  }
+
+  /** From now on, the end of the connection does not abort the signal. */
+  markAnswered(): void {
+    this.#isAnswered = true;
+    this.socket.off('close', this.#abort);
+  }
+
+  readonly #abort = (): void => this.#controller?.abort();
+
   setTimeout(ms: number, listener?: () => void): this {
     if (listener !== undefined) this.on('timeout', listener);
     this.socket.setTimeout(ms);
@@ -71,6 +92,7 @@ export class IncomingMessage extends Readable {
   #close(error?: Error): void {
     if (this.destroyed) return;
     this.markDestroyed(error);
+    if (!this.readableEnded) this.#abort();
     jobs.addTick(() => {
       if (error !== undefined && this.listenerCount('error') > 0) this.emit('error', error);
       this.emit('close');

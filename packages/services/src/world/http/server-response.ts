@@ -68,6 +68,7 @@ export class ServerResponse extends OutgoingMessage {
     const status = this.#sentStatus;
     const headers = this.getHeaders();
     this.socket.off('close', this.#abandon);
+    this.req.markAnswered();
     this.#answer({
       status,
       ...(Object.keys(headers).length > 0 && { headers }),
