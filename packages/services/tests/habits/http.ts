@@ -406,4 +406,19 @@ export const HTTP: readonly Habit[] = [
      return text(url, { method: 'POST', body: 'a' });`,
     'true',
   ],
+  [
+    'a closed server goes on serving a connection that was busy',
+    `const s = http.createServer((q, r) => { if (s.listening) s.close(see('closed')); setTimeout(() => r.end(q.url), 5); });
+     const url = 'http://' + host + ':' + await listen(s);
+     for (const path of ['/a', '/b', '/c']) { seen.push(await text(url + path)); await sleep(10); }
+     s.closeIdleConnections(); await sleep(10);`,
+    ['/a', '/b', '/c', 'closed'],
+  ],
+  [
+    'a closed server ends a connection with the header connection',
+    `const s = http.createServer((q, r) => { s.close(see('closed')); r.setHeader('Connection', 'close').end(); });
+     const url = 'http://' + host + ':' + await listen(s);
+     await text(url); await sleep(20); await text(url).catch((e) => seen.push(e.cause.code));`,
+    ['closed', 'ECONNREFUSED'],
+  ],
 ];

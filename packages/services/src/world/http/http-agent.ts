@@ -1,13 +1,22 @@
 /** `http.Agent`. With `maxSockets: 1`, a service relies on it for the order of its requests. */
 export class Agent {
   maxSockets: number;
-  readonly options: { readonly maxSockets?: number; readonly timeout?: number };
+  readonly options: {
+    readonly keepAlive?: boolean;
+    readonly maxSockets?: number;
+    readonly timeout?: number;
+  };
   /** Host and port → the requests that are not over. The first `maxSockets` of them have begun. */
   readonly #queues = new Map<string, (() => void)[]>();
 
   constructor(options?: Agent['options']) {
     this.options = { ...options };
     this.maxSockets = options?.maxSockets || Infinity;
+  }
+
+  /** Whether its requests tell the server that no other follows on their connection. */
+  get asksToClose(): boolean {
+    return this.options.keepAlive !== true && this.maxSockets === Infinity;
   }
 
   /** Calls `begin` when a connection is free. Returns the function to call once when the request is over. */

@@ -88,7 +88,7 @@ function placeOf(url: URL) {
 
 /** `http.request` and `http.get`. */
 export function requestsOver(client: HttpClient, timers: Timers): object {
-  const globalAgent = new Agent();
+  const globalAgent = new Agent({ keepAlive: true });
 
   class ClientRequest extends OutgoingMessage {
     readonly method: string;
@@ -98,6 +98,7 @@ export function requestsOver(client: HttpClient, timers: Timers): object {
     #giveUp = () => {};
     readonly socket: HttpSocket;
     readonly #leaveAgent: () => void;
+    readonly #asksToClose: boolean;
     /** Steps that wait for the agent. Undefined once the request has its connection. */
     #waiting: (() => void)[] | undefined = [];
     #isAnswered = false;
@@ -130,6 +131,7 @@ export function requestsOver(client: HttpClient, timers: Timers): object {
       this.socket.on('timeout', () => this.emit('timeout'));
       const chosen: unknown = options.agent ?? globalAgent;
       const agent = chosen instanceof Agent ? chosen : new Agent();
+      this.#asksToClose = agent.asksToClose;
       this.#leaveAgent = agent.admit(
         this.#url.host,
         carried(() => this.#begin()),
@@ -199,7 +201,7 @@ export function requestsOver(client: HttpClient, timers: Timers): object {
       const request = {
         method: this.method,
         path: this.path,
-        headers: this.getHeaders(),
+        headers: { ...(this.#asksToClose && { connection: 'close' }), ...this.getHeaders() },
         ...(this.#arrives(content) && content),
       };
       this.reusedSocket = client.hasIdle(this.#url);

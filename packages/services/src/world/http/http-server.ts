@@ -11,9 +11,11 @@ import { jobs } from '../jobs.ts';
 import { closeOnAbort, dropsConnection, targetOf } from '../net.ts';
 import { NotSimulated, SimulatedPromise } from '../promise.ts';
 import { ServerResponse } from './server-response.ts';
-import type { Timers } from '../timers.ts';
+import type { Timeout, Timers } from '../timers.ts';
 
 type Handler = (request: IncomingMessage, response: ServerResponse) => unknown;
+
+const KEEP_ALIVE_MS = 5000;
 
 /** The HTTP servers of one service, by their ports. */
 export class HttpServers {
@@ -48,7 +50,7 @@ export class HttpServers {
 class HttpServer extends EventEmitter {
   listening = false;
   timeout = 0;
-  keepAliveTimeout = 5000;
+  keepAliveTimeout = KEEP_ALIVE_MS;
   maxConnections: number | undefined;
   readonly #connections: Connections;
   readonly #servers: Map<number, HttpServer>;
@@ -75,7 +77,6 @@ class HttpServer extends EventEmitter {
       this.#isBusy.set(socket, false);
       socket.off('timeout', timeOut).setTimeout(0);
       answer(answered);
-      if (!this.listening) socket.destroy();
     });
     const timeOut = (): void => {
       const heard = [response.emit('timeout', socket), this.emit('timeout', socket)];
@@ -100,7 +101,18 @@ class HttpServer extends EventEmitter {
 
   #accept(connection: Connection): void {
     if (dropsConnection(this, this.#isBusy.size, connection)) return;
-    const socket = this.#open(connection.peer, () => connection.end());
+    let idle: Timeout | undefined;
+    const socket = this.#open(connection.peer, () => {
+      idle?.close();
+      connection.end();
+    });
+    const answer = (request: HttpRequest, response: HttpResponse): void => {
+      connection.send(response);
+      if (this.listening) return;
+      // `close` spares a busy connection, which then takes further requests until its client drops it.
+      if (asksToClose(request) || asksToClose(response)) socket.destroy();
+      else idle = this.#timers.set('timeout', () => socket.destroy(), this.#clientKeepsMs());
+    };
     connection.listen({
       part: (part) => {
         if (!('path' in Object(part)))
@@ -109,13 +121,19 @@ class HttpServer extends EventEmitter {
             'use fetch or node:http',
           );
         const request = part as HttpRequest;
+        idle?.close();
         if (METHODS.includes(request.method ?? 'GET'))
-          this.#serve(socket, request, (response) => connection.send(response));
+          this.#serve(socket, request, (response) => answer(request, response));
         else connection.send({ status: 400 });
       },
       ended: () => socket.destroy(),
       broken: () => socket.destroy(),
     });
+  }
+
+  /** A client of Node.js drops an idle connection a second before the server would. */
+  #clientKeepsMs(): number {
+    return (this.keepAliveTimeout || KEEP_ALIVE_MS) - 1000;
   }
 
   #open(peer: string, hangUp: () => void): HttpSocket {
@@ -192,4 +210,8 @@ class HttpServer extends EventEmitter {
   unref(): this {
     return this;
   }
+}
+
+function asksToClose({ headers }: HttpRequest | HttpResponse): boolean {
+  return headers?.['connection']?.toLowerCase() === 'close';
 }
