@@ -23,8 +23,8 @@ export abstract class Readable extends EventEmitter {
   #decoder: StringDecoder | undefined;
   /** Target of a pipe → the function that ends the pipe. */
   readonly #pipes = new Map<Writable, () => void>();
-  /** Continues a `for await` that waits for data. */
-  #wake: (() => void) | undefined;
+  /** Each continues a call of `next` that waits for data. */
+  readonly #readers: (() => void)[] = [];
 
   abstract destroy(error?: Error): this;
 
@@ -103,11 +103,11 @@ export abstract class Readable extends EventEmitter {
     const step = (): Step | PromiseLike<Step> => {
       const value = this.#take();
       if (value !== undefined) return { done: false, value };
-      this.flow();
+      this.#endIfRead();
       if (this.readableEnded) return leave();
       if (this.destroyed)
         throw this.errored ?? codedError('ERR_STREAM_PREMATURE_CLOSE', 'Premature close');
-      return new SimulatedPromise<void>((resolve) => (this.#wake = resolve)).then(step);
+      return new SimulatedPromise<void>((resolve) => this.#readers.push(resolve)).then(step);
     };
     return { next: () => SimulatedPromise.try(step), return: () => SimulatedPromise.try(leave) };
   }
@@ -125,7 +125,7 @@ export abstract class Readable extends EventEmitter {
 
   /** @param isRest whether it passes on the rest of a cut chunk */
   protected flow(isRest = false): void {
-    this.#wake?.();
+    this.#wakeReaders();
     try {
       while (this.readableFlowing === true && !this.#awaitsRead && this.#take() !== undefined) {
         if (isRest || this.#unread.length > 0) this.#awaitRead();
@@ -135,22 +135,30 @@ export abstract class Readable extends EventEmitter {
       this.#awaitRead();
       throw error;
     }
-    if (!this.#hasAll || this.#awaitsRead || this.#unread.length > 0 || !this.readable) return;
-    this.readableEnded = true;
-    this.emit('end');
-    this.afterEnd();
+    this.#endIfRead();
   }
 
   protected markDestroyed(error?: Error): void {
     this.destroyed = true;
     this.errored = error ?? null;
     this.#unread = [];
-    this.#wake?.();
+    this.#wakeReaders();
   }
 
   protected reopen(): void {
     this.destroyed = this.readableEnded = this.#hasAll = false;
     this.errored = null;
+  }
+
+  #wakeReaders(): void {
+    for (const wake of this.#readers.splice(0)) wake();
+  }
+
+  #endIfRead(): void {
+    if (!this.#hasAll || this.#awaitsRead || this.#unread.length > 0 || !this.readable) return;
+    this.readableEnded = true;
+    this.emit('end');
+    this.afterEnd();
   }
 
   /** The rest of a cut chunk, and the end after it, each come with a read of their own. Callbacks of promises run in between. */

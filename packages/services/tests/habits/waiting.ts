@@ -121,4 +121,18 @@ export const WAITING: readonly Habit[] = [
     [1],
   ],
   ['a logger can ask for a terminal', `return (await import('node:tty')).isatty(99);`, false],
+  [
+    'two reads of a socket wait in turn',
+    `const chunks = (await dial(async (c) => { for (const part of 'ab') c.write(await sleep(30, part)); }))[Symbol.asyncIterator]();
+     const first = chunks.next();
+     await Promise.race([first, sleep(10)]);
+     return [await chunks.next(), await first].map(({ value }) => String(value));`,
+    ['b', 'a'],
+  ],
+  [
+    'two reads of a socket both see its end',
+    `const chunks = (await dial((c) => c.end()))[Symbol.asyncIterator]();
+     return (await Promise.all([chunks.next(), chunks.next()])).map(({ done }) => done);`,
+    [true, true],
+  ],
 ];
