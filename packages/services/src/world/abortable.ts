@@ -14,7 +14,7 @@ export function abortable<T>(
   begin: (resolve: (value: T) => void, reject: (reason: unknown) => void) => () => void,
 ): SimulatedPromise<T> {
   return new SimulatedPromise<T>((resolve, reject) => {
-    if (options.signal?.aborted === true) throw abortError(options.signal);
+    if (options.signal?.aborted === true) throw abortError(options.signal.reason);
     const ending =
       <Value>(settle: (value: Value) => void) =>
       (value: Value) => {
@@ -28,13 +28,13 @@ export function abortable<T>(
 /** Calls `fail` when the signal aborts, or at once if it has. Returns a function that stops listening. */
 export function onAbort({ signal }: Abortable, fail: (error: Error) => void): () => void {
   if (!signal) return () => {};
-  const abort = () => fail(abortError(signal));
+  const abort = () => fail(abortError(signal.reason));
   if (signal.aborted) abort();
   else signal.addEventListener('abort', abort);
   return () => signal.removeEventListener('abort', abort);
 }
 
-function abortError(signal: AbortSignal): Error {
-  const error = new Error('The operation was aborted', { cause: signal.reason });
+export function abortError(cause?: unknown): Error {
+  const error = new Error('The operation was aborted', cause === undefined ? {} : { cause });
   return Object.assign(error, { name: 'AbortError', code: 'ABORT_ERR' });
 }

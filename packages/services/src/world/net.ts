@@ -2,7 +2,7 @@ import { NotSimulated, SimulatedPromise } from './promise.ts';
 import { EventEmitter } from 'node:events';
 import { isIP, isIPv4, isIPv6 } from 'node:net';
 import { bodyOf, bytesOf } from './http/body.ts';
-import { type Abortable, onAbort } from './abortable.ts';
+import { type Abortable, abortError, onAbort } from './abortable.ts';
 import { callbackIn, chunkIn, type Done, hasChunk } from './chunk.ts';
 import { codedError } from './coded-error.ts';
 import { type Connection, connectionError } from './connection.ts';
@@ -148,6 +148,15 @@ export function netOf(connections: Connections, timers: Timers): object {
         this.emit('close', error !== undefined);
       });
       return this;
+    }
+
+    [Symbol.asyncDispose](): Promise<void> {
+      if (this.destroyed) return SimulatedPromise.resolve();
+      return new SimulatedPromise((resolve) => {
+        // Only the service's own listeners hear of the abort.
+        this.on('error', () => {}).once('close', () => resolve());
+        this.destroy(this.readableEnded ? null : abortError());
+      });
     }
 
     resetAndDestroy(): this {

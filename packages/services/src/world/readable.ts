@@ -4,6 +4,7 @@ import { chunkSize } from './chunk-size.ts';
 import { codedError } from './coded-error.ts';
 import { jobs } from './jobs.ts';
 import { NotSimulated, SimulatedPromise } from './promise.ts';
+import { iteratorOf } from './steps.ts';
 
 interface Writable {
   write(chunk: unknown): unknown;
@@ -109,7 +110,10 @@ export abstract class Readable extends EventEmitter {
         throw this.errored ?? codedError('ERR_STREAM_PREMATURE_CLOSE', 'Premature close');
       return new SimulatedPromise<void>((resolve) => this.#readers.push(resolve)).then(step);
     };
-    return { next: () => SimulatedPromise.try(step), return: () => SimulatedPromise.try(leave) };
+    return iteratorOf({
+      next: () => SimulatedPromise.try(step),
+      return: () => SimulatedPromise.try(leave),
+    });
   }
 
   /** Called when a `for await` is over. */

@@ -60,4 +60,18 @@ export class Steps {
   [Symbol.asyncIterator](): this {
     return this;
   }
+
+  [Symbol.asyncDispose](): SimulatedPromise<Step> {
+    return this.return();
+  }
+}
+
+/** Makes an iterator fit for `for await` and `await using`, as that of an async generator is. */
+export function iteratorOf(methods: Pick<Steps, 'next' | 'return'>) {
+  const iterator = {
+    ...methods,
+    [Symbol.asyncIterator]: () => iterator,
+    [Symbol.asyncDispose]: methods.return,
+  };
+  return iterator;
 }

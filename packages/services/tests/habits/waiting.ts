@@ -135,4 +135,39 @@ export const WAITING: readonly Habit[] = [
      return (await Promise.all([chunks.next(), chunks.next()])).map(({ done }) => done);`,
     [true, true],
   ],
+  [
+    'a loop takes over the iterator of a socket',
+    `const chunks = (await dial((c) => { c.write('hello'); setTimeout(() => c.end('rest'), 30); }))[Symbol.asyncIterator]();
+     return [String((await chunks.next()).value), await read(chunks)];`,
+    ['hello', 'rest'],
+  ],
+  [
+    'lines have one iterator',
+    `const lines = (await import('node:readline')).createInterface({ input: await dial((c) => c.end('a\\nb\\nc\\n')) });
+     const { value } = await lines[Symbol.asyncIterator]().next();
+     return [value, await read(lines)];`,
+    ['a', 'bc'],
+  ],
+  [
+    'an interval is an iterator',
+    `const ticks = every(5, 'tick');
+     seen.push((await ticks.next()).value);
+     for await (const _ of ticks) break;
+     seen.push((await ticks.next()).done);`,
+    ['tick', true],
+  ],
+  [
+    'await using ends an iterator',
+    `const bus = new EventEmitter();
+     { await using all = events.on(bus, 'x'), ticks = every(5); await ticks.next(); }
+     return bus.listenerCount('x');`,
+    0,
+  ],
+  [
+    'await using destroys a socket',
+    `{ await using socket = await dial((c) => c.on('error', () => {}));
+     socket.on('error', (e) => seen.push(e.name)); await once(socket, 'connect'); }
+     seen.push('after');`,
+    ['AbortError', 'after'],
+  ],
 ];

@@ -18,5 +18,7 @@ export function createInterface(given: { readonly input?: unknown }): object {
       lines.on('line', add).on('close', end).on('error', fail);
       return () => lines.off('line', add).off('close', end).off('error', fail);
     });
-  return Object.assign(lines, { [Symbol.asyncIterator]: iterate });
+  // A second iterator would miss the lines that wait in the first.
+  let iterator: Steps | undefined;
+  return Object.assign(lines, { [Symbol.asyncIterator]: () => (iterator ??= iterate()) });
 }

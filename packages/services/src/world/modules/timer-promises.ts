@@ -1,5 +1,5 @@
 import { type Abortable, abortable } from '../abortable.ts';
-import { Steps } from '../steps.ts';
+import { iteratorOf, Steps } from '../steps.ts';
 import type { Timers } from '../timers.ts';
 
 /** `node:timers/promises` on the timers of a service. */
@@ -14,13 +14,16 @@ export function timerPromises(timers: Timers) {
   const wait = waiting('timeout');
   const waitImmediate = (value: unknown, options?: Abortable) =>
     waiting('immediate')(0, value, options);
-  const every = (delayMs?: number, value?: unknown, options?: Abortable) => ({
-    [Symbol.asyncIterator]: () =>
-      new Steps((steps) => {
+  const every = (delayMs?: number, value?: unknown, options?: Abortable) => {
+    // The interval begins with the first call of `next`.
+    let begun: Steps | undefined;
+    const ticks = () =>
+      (begun ??= new Steps((steps) => {
         const timer = timers.set('interval', () => steps.add(value), delayMs);
         return () => timer.close();
-      }, options),
-  });
+      }, options));
+    return iteratorOf({ next: () => ticks().next(), return: () => ticks().return() });
+  };
   return {
     setTimeout: wait,
     setImmediate: waitImmediate,
