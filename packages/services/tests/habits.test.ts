@@ -4,11 +4,12 @@ import { FETCH_CLASSES } from './habits/fetch-classes.ts';
 import { PRELUDE } from './habits/habit.ts';
 import { HTTP } from './habits/http.ts';
 import { MODULES } from './habits/modules.ts';
+import { PACING } from './habits/pacing.ts';
 import { SOCKETS } from './habits/sockets.ts';
 import { WAITING } from './habits/waiting.ts';
 import { running, serviceOf } from './service-in.ts';
 
-const HABITS = [...HTTP, ...FETCH_CLASSES, ...MODULES, ...SOCKETS, ...WAITING];
+const HABITS = [...HTTP, ...FETCH_CLASSES, ...MODULES, ...PACING, ...SOCKETS, ...WAITING];
 
 /** One bundle serves all tests. */
 let service: Service | undefined;

@@ -1,11 +1,13 @@
 import { AsyncLocalStorage, AsyncResource } from './async-hooks.ts';
 import { consumersMembers } from './consumers.ts';
+import { debounceOn } from './debounce.ts';
 import { diagnosticsMembers } from './diagnostics.ts';
 import { lookup, promisedLookup } from './dns.ts';
 import { eventsModule } from './events.ts';
 import { osMembers } from '../machine.ts';
 import { NotSimulated } from '../promise.ts';
 import { createInterface } from './readline.ts';
+import { throttleOn } from './throttle.ts';
 import { timerPromises } from './timer-promises.ts';
 import type { Timers } from '../timers.ts';
 import { typesModule, utilModule } from './promisify.ts';
@@ -21,11 +23,8 @@ interface Parts {
   readonly http: object;
   readonly crypto: object;
   readonly globals: Readonly<
-    Record<
-      'setTimeout' | 'setInterval' | 'setImmediate' | 'clearTimeout' | 'process' | 'performance',
-      unknown
-    >
-  >;
+    Record<'setTimeout' | 'setInterval' | 'setImmediate' | 'clearTimeout' | 'process', unknown>
+  > & { readonly performance: { readonly now: () => number } };
 }
 
 /** Modules that only compute, synchronously and deterministically. */
@@ -71,12 +70,16 @@ export function moduleFor(name: string, world: Parts): unknown {
       return eventsModule;
     case 'util': {
       const promised = timerPromises(timers);
-      return utilModule(
-        new Map<unknown, unknown>([
-          [setTimeout, promised.setTimeout],
-          [setImmediate, promised.setImmediate],
-        ]),
-      );
+      return {
+        ...utilModule(
+          new Map<unknown, unknown>([
+            [setTimeout, promised.setTimeout],
+            [setImmediate, promised.setImmediate],
+          ]),
+        ),
+        debounce: debounceOn(timers),
+        throttle: throttleOn(timers, globals.performance.now),
+      };
     }
     case 'util/types':
       return typesModule;
