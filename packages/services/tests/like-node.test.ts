@@ -1,7 +1,7 @@
 // Habits of services that must mean in a simulation what they mean in Node.js.
 import { labTest, runTests } from '@netsplit/harness';
 import { TraceText, TraceWriter } from '@netsplit/simulator';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { servicesAsSubject } from '../src/index.ts';
 import { running, serviceOf } from './service-in.ts';
 
@@ -14,7 +14,7 @@ async function resultOf(body: string): Promise<unknown> {
     import net from 'node:net';
     import Emitter, { once } from 'node:events';
     import { setInterval as every, setTimeout as sleep } from 'node:timers/promises';
-    import { isDeepStrictEqual, promisify } from 'node:util';
+    import { isDeepStrictEqual, parseArgs, promisify } from 'node:util';
     here.onRequest(async () => { try { ${body} } catch (error) { return error.name; } });
   `);
   return running(service, { count: 1 }).ask('n1', 'go');
@@ -161,4 +161,14 @@ test.each([
 test('performance.now() is never 0, which caches take for a missing time', async () => {
   const service = await serviceOf(`if (!performance.now()) throw new Error('no time');`);
   expect(() => running(service).simulation.runFor(1)).not.toThrow();
+});
+
+test('parseArgs does not see the arguments of the test program', async () => {
+  const { argv } = process;
+  onTestFinished(() => void (process.argv = argv));
+  process.argv = ['node', 'orders.ts', '--replay', 'orders.trace.ndjson'];
+  const options = `options: { port: { type: 'string', default: '80' } }`;
+  expect(await resultOf(`return parseArgs({ ${options} }).values.port;`)).toBe('80');
+  const given = `args: ['--port', '81']`;
+  expect(await resultOf(`return parseArgs({ ${given}, ${options} }).values.port;`)).toBe('81');
 });

@@ -22,6 +22,7 @@ export interface Launch {
 
 /** The part of `process` that the simulation calls. This module's declarations are published, so they name no type of Node.js. */
 export interface Process {
+  readonly argv: readonly string[];
   emit(event: string, ...args: unknown[]): boolean;
 }
 

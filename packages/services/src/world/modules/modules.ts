@@ -1,3 +1,4 @@
+import { parseArgs, type ParseArgsConfig } from 'node:util';
 import { AsyncLocalStorage, AsyncResource } from './async-hooks.ts';
 import { consumersMembers } from './consumers.ts';
 import { debounceOn } from './debounce.ts';
@@ -5,6 +6,7 @@ import { diagnosticsMembers } from './diagnostics.ts';
 import { lookup, promisedLookup } from './dns.ts';
 import { eventsModule } from './events.ts';
 import { osMembers } from '../machine.ts';
+import type { Process } from '../process.ts';
 import { NotSimulated } from '../promise.ts';
 import { createInterface } from './readline.ts';
 import { throttleOn } from './throttle.ts';
@@ -23,8 +25,8 @@ interface Parts {
   readonly http: object;
   readonly crypto: object;
   readonly globals: Readonly<
-    Record<'setTimeout' | 'setInterval' | 'setImmediate' | 'clearTimeout' | 'process', unknown>
-  > & { readonly performance: { readonly now: () => number } };
+    Record<'setTimeout' | 'setInterval' | 'setImmediate' | 'clearTimeout', unknown>
+  > & { readonly process: Process; readonly performance: { readonly now: () => number } };
 }
 
 /** Modules that only compute, synchronously and deterministically. */
@@ -77,6 +79,9 @@ export function moduleFor(name: string, world: Parts): unknown {
             [setImmediate, promised.setImmediate],
           ]),
         ),
+        // Node.js would read the arguments of the test program.
+        parseArgs: (config?: ParseArgsConfig) =>
+          parseArgs({ ...config, args: config?.args ?? globals.process.argv.slice(2) }),
         debounce: debounceOn(timers),
         throttle: throttleOn(timers, globals.performance.now),
       };
