@@ -1,5 +1,6 @@
 import { EventEmitter } from 'node:events';
 import type { NodeContext } from '@netsplit/simulator';
+import { callbackIn } from './chunk.ts';
 import { stopwatchOn } from './clock.ts';
 import { jobs } from './jobs.ts';
 import { usageMembers } from './machine.ts';
@@ -39,8 +40,10 @@ export function processOf(context: NodeContext, { path, env, print }: Launch): P
   );
   const stream = {
     isTTY: false,
-    write: (text: unknown) => {
+    write: (text: unknown, ...rest: unknown[]) => {
       print(String(text).replace(/\n$/, ''));
+      const callback = callbackIn(rest);
+      if (callback !== undefined) jobs.addTick(callback);
       return true;
     },
   };

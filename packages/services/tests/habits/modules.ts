@@ -100,4 +100,15 @@ export const MODULES: readonly Habit[] = [
     [true, true, false],
   ],
   ['util knows a promise', `return util.types.isPromise((async () => {})());`, true],
+  [
+    'argon2 calls back',
+    `const options = { message: 'p', nonce: Buffer.alloc(16), parallelism: 1, tagLength: 8, memory: 64, passes: 1 };
+     return (await util.promisify(crypto.argon2)('argon2id', options)).toString('hex');`,
+    'aabea48f89c4c198',
+  ],
+  [
+    'a write to stdout calls back',
+    `await new Promise((resolve) => process.stdout.write('', resolve));`,
+    [],
+  ],
 ];

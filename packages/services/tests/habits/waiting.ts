@@ -170,4 +170,23 @@ export const WAITING: readonly Habit[] = [
      seen.push('after');`,
     ['AbortError', 'after'],
   ],
+  [
+    'addAbortListener hears of an earlier abort',
+    `const signal = AbortSignal.abort();
+     events.addAbortListener(signal, ({ type }) => seen.push(type));
+     { using _ = events.addAbortListener(signal, see('disposed')); }
+     seen.push('first'); await sleep(1);`,
+    ['first', 'abort'],
+  ],
+  [
+    'util waits for an abort',
+    `const signal = AbortSignal.timeout(5);
+     await util.aborted(signal, seen); await util.aborted(signal, seen); return signal.aborted;`,
+    true,
+  ],
+  [
+    'a rejection can be marked as handled',
+    `util.markPromiseAsHandled(Promise.reject(new Error())); await sleep(1);`,
+    [],
+  ],
 ];

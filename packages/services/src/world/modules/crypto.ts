@@ -58,6 +58,7 @@ function uuidOf(bytes: Buffer, version: number): string {
 }
 
 const COMPUTATIONS = {
+  argon2: withCallback(crypto.argon2Sync),
   hkdf: withCallback(crypto.hkdfSync),
   pbkdf2: withCallback(crypto.pbkdf2Sync),
   scrypt: withCallback(crypto.scryptSync),

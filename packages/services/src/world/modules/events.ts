@@ -1,5 +1,6 @@
 import events, { type EventEmitter } from 'node:events';
 import { type Abortable, abortable } from '../abortable.ts';
+import { jobs } from '../jobs.ts';
 import type { SimulatedPromise } from '../promise.ts';
 import { Steps } from '../steps.ts';
 
@@ -10,9 +11,19 @@ export const eventsModule: typeof events = new Proxy(events, {
   get(target, member): unknown {
     if (member === 'EventEmitter') return eventsModule;
     if (member === 'once') return once;
+    if (member === 'addAbortListener') return addAbortListener;
     return member === 'on' ? on : Reflect.get(target, member);
   },
 });
+
+function addAbortListener(signal: AbortSignal, listener: (event: Event) => void): Disposable {
+  if (signal?.aborted !== true) return events.addAbortListener(signal, listener);
+  // Node.js would call the listener from its own queue, after the run.
+  let isDisposed = false;
+  const event = Object.defineProperty(new Event('abort'), 'target', { value: signal });
+  jobs.add(() => isDisposed || listener(event));
+  return { [Symbol.dispose]: () => void (isDisposed = true) };
+}
 
 /** Listens for an event and for errors. Returns a function that stops both. */
 function watch(

@@ -16,9 +16,18 @@ export function utilModule(promised: ReadonlyMap<unknown, unknown>): object {
   return {
     ...util,
     types: typesModule,
+    aborted,
     callbackify,
+    markPromiseAsHandled: (promise: SimulatedPromise<unknown>) => void promise.catch(() => {}),
     promisify: Object.assign(promisify, { custom: util.promisify.custom }),
   };
+}
+
+function aborted(signal: AbortSignal): SimulatedPromise<unknown> {
+  return new SimulatedPromise((resolve) => {
+    if (signal.aborted) resolve(undefined);
+    else signal.addEventListener('abort', resolve, { once: true });
+  });
 }
 
 function callbackify(call: (...args: unknown[]) => PromiseLike<unknown>) {
