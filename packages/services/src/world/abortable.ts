@@ -1,3 +1,4 @@
+import { codedError } from './coded-error.ts';
 import { SimulatedPromise } from './promise.ts';
 
 export interface Abortable {
@@ -14,6 +15,7 @@ export function abortable<T>(
   begin: (resolve: (value: T) => void, reject: (reason: unknown) => void) => () => void,
 ): SimulatedPromise<T> {
   return new SimulatedPromise<T>((resolve, reject) => {
+    expectSignal(options.signal);
     if (options.signal?.aborted === true) throw abortError(options.signal.reason);
     const ending =
       <Value>(settle: (value: Value) => void) =>
@@ -32,6 +34,13 @@ export function onAbort({ signal }: Abortable, fail: (error: Error) => void): ()
   if (signal.aborted) abort();
   else signal.addEventListener('abort', abort);
   return () => signal.removeEventListener('abort', abort);
+}
+
+/** Throws before any work begins if the option is no signal, such as its controller. */
+export function expectSignal(signal: unknown): void {
+  if (!signal || 'aborted' in Object(signal)) return;
+  const message = 'The "options.signal" property must be an instance of AbortSignal';
+  throw codedError('ERR_INVALID_ARG_TYPE', message, TypeError);
 }
 
 export function abortError(cause?: unknown): Error {

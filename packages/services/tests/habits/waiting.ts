@@ -189,4 +189,11 @@ export const WAITING: readonly Habit[] = [
     `util.markPromiseAsHandled(Promise.reject(new Error())); await sleep(1);`,
     [],
   ],
+  [
+    'a controller is no signal',
+    `const signal = new AbortController(), url = await serve((q, r) => r.end(String(seen.push('served'))));
+     await sleep(1, 0, { signal }).catch((e) => seen.push(e.code));
+     await fetch(url, { signal }).catch((e) => seen.push(e.name)); await sleep(20);`,
+    ['ERR_INVALID_ARG_TYPE', 'TypeError'],
+  ],
 ];

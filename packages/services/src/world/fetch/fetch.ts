@@ -1,3 +1,4 @@
+import { expectSignal } from '../abortable.ts';
 import { bodyOf } from '../http/body.ts';
 import { codedError } from '../coded-error.ts';
 import { contentOf } from './fetch-body.ts';
@@ -30,6 +31,7 @@ export function fetchOver(client: HttpClient, timers: Timers): Fetch {
       const options =
         target instanceof Request ? optionsOf(new Request(target, given)) : (given ?? {});
       const { signal, redirect = 'follow' } = options;
+      expectSignal(signal);
       if (signal?.aborted === true) throw signal.reason;
       let giveUp: (() => void) | undefined;
       const abort = (): void => {
