@@ -117,7 +117,7 @@ describe('a torn crash', () => {
       written(writes, [crash('torn', draw)]).told.find((one) => one.startsWith('n1 crashed')),
     );
     expect(told).toContain(
-      'n1 crashed; b now holds "long e, which is not JSON; the write of a survived unsynced; the write of c was lost',
+      'n1 crashed; a torn write: b now holds "long e, which is not JSON; the write of a survived unsynced; the write of c was lost',
     );
   });
 });

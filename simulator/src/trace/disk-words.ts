@@ -12,9 +12,9 @@ export function diskWords({ kept, lost, harmed }: DiskChange): string[] {
   if (harmed !== undefined) {
     const { key, before, after, unreadable } = harmed;
     const now = unreadable === true ? `${after}, which is not JSON` : after;
-    words.push(
-      before === undefined ? `${key} now holds ${now}` : `${key} changed from ${before} to ${now}`,
-    );
+    const change = before === undefined ? `now holds ${now}` : `changed from ${before} to ${now}`;
+    // Only a crash lists the writes that it has kept.
+    words.push(kept === undefined ? `${key} ${change}` : `a torn write: ${key} ${change}`);
   }
   if (kept !== undefined && kept.length > 0) words.push(`${writes(kept)} survived unsynced`);
   if (lost !== undefined && lost.length > 0)
