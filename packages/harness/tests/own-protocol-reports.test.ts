@@ -236,3 +236,75 @@ test('the report of a loop has the step that closes it', async () => {
   expect(report).toContain('all is as it was after step 0 of 2');
   expect(report).toContain('isOn true → false');
 });
+
+/** Takes the lead or answers soon, and then ticks until the end. */
+class Ambitious extends Node<
+  never,
+  { readonly kind: 'read' },
+  number,
+  { leads: { term: number } }
+> {
+  ticks = 0;
+
+  override onStart(): void {
+    this.setTimer('lead', this.id === 's1' ? 10 : 300);
+    this.setTimer('tick', 7);
+  }
+
+  override onTimer(name: string): void {
+    if (name === 'lead') return this.output('leads', { term: 1 });
+    this.ticks += 1;
+    this.setTimer('tick', 7);
+  }
+
+  override onRequest(id: string): void {
+    this.respond(id, 1);
+  }
+}
+
+const ofAmbitious = (rules: Pick<Parameters<typeof clusterProperty>[0], 'check' | 'invariants'>) =>
+  reportOf(
+    clusterProperty({
+      title: 'one leader',
+      violates: 'one leader',
+      scene: scene({
+        nodes: { server: 2 },
+        workload: requests({ to: 'server', request: fc.constant({ kind: 'read' }) }),
+        operations: [1, 1],
+        faults: [],
+      }),
+      ...rules,
+    }),
+    Ambitious as never,
+  );
+
+const BOTH_LEADERS =
+  /s1's timer lead fired; output leads .* s2's timer lead fired; output leads \S+ \S+$/;
+
+test('the story of a check ends at the outputs that it has read, and shows both sides', async () => {
+  const report = await ofAmbitious({
+    check: (cluster) => cluster.expect(cluster.outputs('leads').length < 2, 'two leaders'),
+  });
+  expect(report.trim()).toMatch(BOTH_LEADERS);
+});
+
+test('the story of an invariant shows the earlier output of the same kind', async () => {
+  const report = await ofAmbitious({
+    invariants: [
+      {
+        rule: 'one leader',
+        watch: (broken, cluster) => () => {
+          if (cluster.outputs('leads').length > 1) broken('two leaders');
+        },
+      },
+    ],
+  });
+  expect(report.trim()).toMatch(BOTH_LEADERS);
+});
+
+test('the story of a check that has read the operations ends at the last answer', async () => {
+  const report = await ofAmbitious({
+    check: ({ operations }) => operations.every(({ response }) => response !== 1),
+  });
+  expect(report.trim()).toMatch(/answered r1: 1$/);
+});

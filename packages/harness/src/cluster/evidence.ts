@@ -11,6 +11,8 @@ type Shown = Extract<Act, { readonly kind: 'responded' | 'output' }>;
  * Finds the act that a test's sentence is about, if the test does not pass it: the answer or output that has most words and numbers
  * of the sentence, and concerns the first node or request in it. Of several such acts, the latest.
  *
+ * @param read the acts that the test has just looked at. The last of them stands in if no act fits the sentence
+ *
  * @example
  * // For `c2 was answered page 1, and on page 1 is the line of c1`: the answer to c2
  */
@@ -18,6 +20,7 @@ export function actDescribedBy(
   sentence: string,
   acts: readonly Act[],
   operations: readonly Operation[],
+  read: readonly Act[] = [],
 ): Act | undefined {
   const words = wordsOf(sentence);
   const names = new Set([...acts.map(({ node }) => node), ...operations.map(({ id }) => id)]);
@@ -38,7 +41,12 @@ export function actDescribedBy(
     best = act;
     most = weight;
   }
-  return best ?? lastOf(subject, acts);
+  if (best !== undefined) return best;
+  if (subject === undefined) return read.at(-1);
+  const ofSubject = read.findLast(
+    (act) => isShown(act) && factsOf(act, requests).includes(subject),
+  );
+  return ofSubject ?? lastOf(subject, acts);
 }
 
 /** The last act of a node, without later requests; of a node that has never done anything, the request that it ignored. */

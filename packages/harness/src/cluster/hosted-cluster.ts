@@ -26,6 +26,7 @@ import { inspected } from './inspected.ts';
 import type { ClusterPlace } from './cluster-place.ts';
 import type { Cluster, ClusterSpec, Evidence, Invariant } from './cluster.ts';
 import { actDescribedBy } from './evidence.ts';
+import { Reads } from './reads.ts';
 import { NO_LAB, type Protocol } from '../contract/contract.ts';
 import { withInputs } from './node-inputs.ts';
 import { factoryOf } from '../contract/given-node.ts';
@@ -74,6 +75,7 @@ export class HostedCluster<P extends Protocol = Protocol> implements Cluster<P> 
   readonly #run: BoundedRun;
   /** Holds the events of a cluster that is run by hand. In a replay it stays empty: the recording chooses. */
   readonly #byHand: ManualScheduler | undefined;
+  readonly #reads = new Reads();
   #causality: Causality | undefined;
   #failedExpectation: string | undefined;
 
@@ -145,6 +147,7 @@ export class HostedCluster<P extends Protocol = Protocol> implements Cluster<P> 
   }
 
   get operations(): readonly Operation<P>[] {
+    this.#reads.noteOperations(this.eventCount);
     return this.#operations.all;
   }
 
@@ -303,6 +306,7 @@ export class HostedCluster<P extends Protocol = Protocol> implements Cluster<P> 
   outputs(): readonly OutputAct<P>[];
   outputs<K extends OutputKind<P>>(kind: K): readonly OutputAct<P, K>[];
   outputs(kind?: string): readonly OutputAct<P>[] {
+    this.#reads.noteOutputs(this.eventCount, kind);
     return this.#acts.outputs(kind);
   }
 
@@ -393,7 +397,11 @@ export class HostedCluster<P extends Protocol = Protocol> implements Cluster<P> 
   /** The act that shows a failure. */
   #actAt(sentence: string, at: Act<P> | Operation<P> | undefined): Act<P> | undefined {
     if (at === undefined) {
-      return actDescribedBy(sentence, this.#acts.all, this.operations) as Act<P> | undefined;
+      const { all } = this.#acts;
+      // The tests of a lab pass their evidence, or were tried without it.
+      const isOfLab = this.#hosting.contract.lab !== NO_LAB;
+      const read = isOfLab ? [] : this.#reads.among(all, this.eventCount);
+      return actDescribedBy(sentence, all, this.#operations.all, read) as Act<P> | undefined;
     }
     if (!('invokedAtMs' in at)) return at;
     return this.#acts.all.findLast((act) => 'id' in act && act.id === at.id);

@@ -25,6 +25,7 @@ import { didNothing } from '../events/did-nothing.ts';
 import { isShown } from '../events/shown.ts';
 import { forgottenBetween, sameBefore, wayBackFrom } from '../events/provenance.ts';
 import { isToldByStart, restartWords } from './restart-changes.ts';
+import { rivalsOf } from './rivals.ts';
 import { networkOf, scriptBeyond, scriptOf } from '../script/script.ts';
 import { sideStepsOf } from './side-steps.ts';
 import { lastChangesOf, lossesOf } from './spoken.ts';
@@ -50,6 +51,8 @@ export interface StoryOptions {
   readonly isOwn?: IsOwnField;
   /** Role → class. The story may name a handler of these classes that never acts. */
   readonly ownRoles?: Contract['roles'];
+  /** Whether to add the earlier outputs or answers of the last one's kind. The tests of a lab name such events themselves. */
+  readonly showsRivals?: boolean;
 }
 
 /** The length of the chain of causes that is followed back from an event. */
@@ -76,6 +79,7 @@ export function storyOf(
     advice = '',
     isOwn = () => true,
     ownRoles = {},
+    showsRivals = false,
   }: StoryOptions = {},
 ): Story {
   const trace = typeof recording === 'string' ? readTrace(recording).trace : recording;
@@ -108,6 +112,9 @@ export function storyOf(
       ...named,
       ...beside,
       ...suspects,
+      ...(showsRivals && ['expectation', 'invariant'].includes(violation.kind)
+        ? rivalsOf(trace.eventAt(violation.event ?? 0), trace)
+        : []),
       ...effectsOf(steps, trace),
       ...(copy?.events ?? []),
       ...(undoing === undefined ? [] : [undoing]),
