@@ -17,6 +17,7 @@ const OPTIONS: Readonly<Record<string, string>> = {
   'bench:swim': '--members 100',
   'bench:gossip': '--members 100',
   'bench:growth': '',
+  'bench:faults': '--seeds 1',
 };
 /** These may end their process, or handle its signals. */
 const IN_OWN_PROCESS = new Set(['bench:proposals', 'bench:real', 'bench:viewer']);

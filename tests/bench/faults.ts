@@ -1,0 +1,70 @@
+// `npm run bench:faults`: how often a property with default settings finds a classic mistake in a small protocol.
+//
+//   npm run bench:faults                  20 seeds for each mistake, without storms (`simple`) and with them
+//   npm run bench:faults -- --seeds 100 --sets swarm,harsh,storm
+
+import { parseArgs } from 'node:util';
+import { type FaultSetName, runTests } from '@netsplit/harness';
+import { chain } from './faults/chain.ts';
+import { commit } from './faults/commit.ts';
+import { counter } from './faults/counter.ts';
+import { election } from './faults/election.ts';
+import { lease } from './faults/lease.ts';
+import { outbox } from './faults/outbox.ts';
+import { register } from './faults/register.ts';
+import { shard } from './faults/shard.ts';
+import type { Specimen } from './faults/specimen.ts';
+import { synod } from './faults/synod.ts';
+import { sized } from './size.ts';
+import { table } from './table.ts';
+
+const SPECIMENS: readonly Specimen[] = [
+  register,
+  election,
+  commit,
+  counter,
+  lease,
+  synod,
+  outbox,
+  chain,
+  shard,
+];
+
+const { values } = parseArgs({
+  options: {
+    seeds: { type: 'string', default: '20' },
+    sets: { type: 'string', default: 'simple,default' },
+  },
+});
+const seeds = Number(values.seeds);
+const sets = values.sets.split(',');
+
+async function failingSeeds(
+  specimen: Specimen,
+  mistake: string | undefined,
+  set: string,
+): Promise<number> {
+  const faultSet = set === 'default' ? undefined : (set as FaultSetName);
+  const run = { tests: [specimen.property], subject: specimen.subject(mistake), faultSet };
+  const effort = { runs: sized(100, 2), twice: false, briefAboveEvents: 0 };
+  let failing = 0;
+  for (let seed = 1; seed <= seeds; seed++) {
+    const [result] = await runTests({ ...run, ...effort, seed });
+    if (result?.status === 'failed') failing += 1;
+  }
+  return failing;
+}
+
+const rows: (string | number)[][] = [];
+for (const specimen of SPECIMENS) {
+  for (const mistake of [undefined, ...specimen.mistakes]) {
+    const counts: number[] = [];
+    for (const set of sets) counts.push(await failingSeeds(specimen, mistake, set));
+    rows.push([specimen.name, mistake ?? 'none', ...counts]);
+    // Right code has failed.
+    if (mistake === undefined && counts.some((count) => count > 0)) process.exitCode = 1;
+  }
+}
+const sums = sets.map((_, at) => rows.reduce((sum, row) => sum + Number(row[at + 2]), 0));
+console.log(`Failing seeds of ${seeds}, each with 100 cases; the default adds 100 storms\n`);
+console.log(table(['protocol', 'mistake', ...sets], [...rows, ['all', '', ...sums]]));

@@ -1,0 +1,101 @@
+// Clients repeat a request until the server answers, and the server counts each request once.
+import { clusterProperty, type Protocol, requests, scene, subjectOf } from '@netsplit/harness';
+import { Node, type NodeId } from '@netsplit/simulator/node';
+import fc from 'fast-check';
+import type { Specimen } from './specimen.ts';
+
+const MISTAKES = [
+  'the answers are not saved',
+  'only the latest answer of a client is kept',
+  'the count and the answer are synced one after the other',
+  'the answer is sent before it is synced',
+] as const;
+type Mistake = (typeof MISTAKES)[number];
+
+interface Counter extends Protocol {
+  readonly request: { readonly kind: 'next' };
+  readonly response: number;
+}
+
+interface Message {
+  readonly id: string;
+  readonly count?: number;
+}
+
+interface State {
+  count: number;
+  answers: Record<string, number>;
+}
+
+class Client extends Node<Message, Counter['request'], number> {
+  open = new Set<string>();
+
+  override onRequest(id: string): void {
+    this.open.add(id);
+    this.onTimer(id);
+  }
+
+  override onTimer(id: string): void {
+    this.send('s1', { id });
+    this.setTimer(id, 100);
+  }
+
+  override onMessage(_from: NodeId, { id, count = 0 }: Message): void {
+    if (!this.open.delete(id)) return;
+    this.cancelTimer(id);
+    this.respond(id, count);
+  }
+}
+
+const server = (mistake?: Mistake) =>
+  class Server extends Node<Message> {
+    state: State = { count: 0, answers: {} };
+    latest = new Map<NodeId, string>();
+
+    override onStart(): void {
+      // A write that outlived one crash unsynced could still be lost in the next.
+      this.disk.sync();
+      Object.assign(this.state, this.disk.read('state'));
+    }
+
+    override onMessage(from: NodeId, { id }: Message): void {
+      const { state } = this;
+      const known = state.answers[id];
+      if (known !== undefined) return this.send(from, { id, count: known });
+      const count = (state.count += 1);
+      if (mistake === 'the count and the answer are synced one after the other') this.save(state);
+      if (mistake === 'only the latest answer of a client is kept')
+        delete state.answers[this.latest.get(from) ?? ''];
+      this.latest.set(from, id);
+      state.answers[id] = count;
+      const isEarly = mistake === 'the answer is sent before it is synced';
+      if (isEarly) this.send(from, { id, count });
+      this.save(mistake === 'the answers are not saved' ? { count } : state);
+      if (!isEarly) this.send(from, { id, count });
+    }
+
+    private save(state: Partial<State>): void {
+      this.disk.write('state', state);
+      this.disk.sync();
+    }
+  };
+
+export const counter: Specimen<Mistake> = {
+  name: 'counter',
+  mistakes: MISTAKES,
+  subject: (mistake) => subjectOf({ client: Client, server: server(mistake) }),
+  property: clusterProperty<Counter>({
+    title: 'each request counts once',
+    violates: 'a request takes effect once',
+    scene: scene({
+      nodes: { client: 2, server: 1 },
+      workload: requests<Counter>({ to: 'client', request: fc.constant({ kind: 'next' }) }),
+    }),
+    check(cluster) {
+      const counts = cluster.operations.flatMap(({ response }) => response ?? []);
+      cluster.expect(new Set(counts).size === counts.length, 'two requests got the same count');
+      const isTooHigh = counts.some((count) => count > cluster.operations.length);
+      cluster.expect(!isTooHigh, 'a request was counted twice');
+    },
+  }),
+};

@@ -1,0 +1,10 @@
+import type { LabTest, Subject } from '@netsplit/harness';
+
+/** A small protocol with a property that leaves the operations, the network and the faults to the defaults. */
+export interface Specimen<Mistake extends string = string> {
+  readonly name: string;
+  readonly property: LabTest;
+  readonly mistakes: readonly Mistake[];
+  /** Without a mistake, the protocol is right. */
+  subject(mistake?: Mistake): Subject;
+}
