@@ -113,8 +113,8 @@ describe('a swarm', () => {
 
 describe('a set of faults', () => {
   test('sets the number, the kinds and the duration of faults', () => {
-    // `simple` chooses other kinds, and is no step between lite and harsh.
-    const measured = SETS.filter((set) => set !== 'simple').map((set) => {
+    // `simple` and `storm` choose other kinds, and are no steps between lite and harsh.
+    const measured = (['lite', 'swarm', 'harsh'] as const).map((set) => {
       const cases = casesOf(set);
       const faults = cases.flatMap((one) => one.faults);
       const lasting = faults.flatMap((fault) => ('forMs' in fault ? (fault.forMs ?? 0) : []));

@@ -18,7 +18,7 @@ export interface ProgramOptions {
 export const HELP = `Options:
   --seed <n>         draw other cases (default 1)
   --repeat <n>       search this many seeds, on all processors
-  --runs <n>         cases that a property draws with each seed (default 100)
+  --runs <n>         cases, and storms, that a property draws with each seed (default 100)
   --jobs <n>         search in this many threads (default: one a processor)
   --faults <set>     the set of faults: ${Object.keys(faultSets).join(', ')}
   --max-events <n>   end a run that has more events

@@ -124,7 +124,8 @@ async function runSelected(
         `passed: ${test.title} (no proof: a limit ended the search at ${result.explored.states} states, ${seconds} s)\n`,
       );
     } else if (result?.failure === undefined) {
-      const drawn = repeat === 1 ? `${result?.runs} runs` : `${repeat} seeds of ${runs} runs`;
+      const usual = repeat === 1 ? `${result?.runs} runs` : `${repeat} seeds of ${runs} runs`;
+      const drawn = result?.storms === undefined ? usual : `${usual} and ${result.storms} storms`;
       const tried = result?.explored ? `all runs, ${result.explored.states} states` : drawn;
       process.stdout.write(`passed: ${test.title} (${tried}, ${seconds} s)\n`);
     } else {

@@ -35,6 +35,9 @@ export async function runCase<P extends Protocol>(
           : `${what} (the limit includes ${extraMs} ms for the backlog of a slow link)`,
       cause: () => liveness.cause?.(cluster),
     });
+  } else if (scene.drawnUnder?.set === 'storm') {
+    // Nearly every storm leaves a crash that waits for a handler. It would meet the requests of `check`.
+    resumeAll(cluster, faults);
   }
   try {
     const returned = await spec.check?.(cluster, scene);

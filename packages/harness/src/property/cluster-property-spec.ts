@@ -24,7 +24,7 @@ export interface ClusterPropertySpec<P extends Protocol>
   readonly liveness?: Liveness<P>;
   /** Conditions that at least one run must meet. Otherwise the property proves nothing, and fails. Default: none. */
   readonly needs?: readonly Need<P>[];
-  /** The set that faults are drawn from, unless the run names another one. Default: `swarm`; without an id `simple`. */
+  /** The set that faults are drawn from, unless the run names another one. Default: `swarm`; without an id `simple`. Outside of labs, as many cases from `storm` follow those of the default. */
   readonly faultSet?: FaultSetName;
   /** The test fails if a run has more events. Default 20000. */
   readonly maxEvents?: number;
@@ -33,7 +33,7 @@ export interface ClusterPropertySpec<P extends Protocol>
 /** A property with its defaults filled in. */
 export type CompletePropertySpec<P extends Protocol> = ClusterPropertySpec<P> &
   TestDescription &
-  Required<Pick<ClusterPropertySpec<P>, 'needs'>>;
+  Required<Pick<ClusterPropertySpec<P>, 'needs'>> & { readonly namesFaultSet: boolean };
 
 /** A goal that must be reached once the faults are over. */
 export interface Liveness<P extends Protocol = Protocol> {

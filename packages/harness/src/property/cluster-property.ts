@@ -66,6 +66,7 @@ export function clusterProperty<P extends Protocol>(given: ClusterPropertySpec<P
     faultSet: given.id === undefined ? ('simple' as const) : ('swarm' as const),
     ...given,
     needs: given.needs ?? [],
+    namesFaultSet: given.faultSet !== undefined,
   };
   warnOfSlips(spec);
   const { id, part = partOf(id), title, reading, guide } = spec;

@@ -16,6 +16,8 @@ interface Drawing<Case> {
   readonly cases: fc.Arbitrary<Case>;
   /** Throws if the case fails. */
   readonly run: (drawn: Case) => Promise<void>;
+  /** Multiplies the limits of shrinking. Default 1. */
+  readonly effort?: number;
   /** Whether a need is left that no case has met. */
   readonly isUnmet: () => boolean;
   /** The events of all runs so far. */
@@ -25,7 +27,7 @@ interface Drawing<Case> {
 }
 
 /** The result of {@link checkDrawn}. */
-interface Drawn<Case> {
+export interface Drawn<Case> {
   readonly details: fc.RunDetails<[Case]>;
   /** The number of cases that were drawn and run. */
   readonly runs: number;
@@ -37,10 +39,10 @@ interface Drawn<Case> {
 
 /** Runs drawn cases until one fails, and shrinks that one. Draws more than usual for as long as a need is unmet. */
 export async function checkDrawn<Case>(
-  { cases, run, isUnmet, events, onPassed }: Drawing<Case>,
+  { cases, run, effort, isUnmet, events, onPassed }: Drawing<Case>,
   options: RunOptions,
 ): Promise<Drawn<Case>> {
-  const shrinking = new Shrinking<Case>();
+  const shrinking = new Shrinking<Case>(effort);
   let runs = 0;
   let passed: readonly [Case] | undefined;
   const check = (skipped: number, most: number): Promise<fc.RunDetails<[Case]>> => {

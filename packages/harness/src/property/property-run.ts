@@ -5,13 +5,14 @@ import { runCase } from './case-run.ts';
 import type { CompletePropertySpec } from './cluster-property-spec.ts';
 import { NO_LAB, type Subject } from '../subject/subject.ts';
 import type { Protocol } from '../contract/contract.ts';
-import { LabFailure } from '../testing/lab-failure.ts';
+import { type Counterexample, LabFailure } from '../testing/lab-failure.ts';
 import type { RunOptions, RunReport } from '../testing/test-run.ts';
 import { TestExecution } from '../testing/test-execution.ts';
-import { checkDrawn } from './drawn-cases.ts';
+import { checkDrawn, type Drawn } from './drawn-cases.ts';
 import { IdleRules } from './idle-rules.ts';
 import { warnOfSharedState } from './shared-state.ts';
 import { isWithoutRun } from './shrinking.ts';
+import { checkStorms } from './storm-run.ts';
 import { Traffic } from './traffic.ts';
 
 /** Fewer cases may all be without faults by chance. */
@@ -70,24 +71,32 @@ export async function checkCases<P extends Protocol>(
   };
   const cases = spec.scene.casesUnder(set);
   const drawing = { cases, run: runAndMark, isUnmet, events: () => session.events, onPassed };
-  const { details, runs, first, passed } = await checkDrawn(drawing, options);
+  const usual = await checkDrawn(drawing, options);
+  const { runs, passed } = usual;
 
-  const { counterexample, errorInstance } = details;
-  if (counterexample !== null && errorInstance instanceof LabFailure) {
-    if (isWithoutRun(errorInstance)) throw errorInstance;
-    const [scene] = counterexample;
-    // The seed of `details` has a sign from 2³¹ on.
-    const { seed } = options;
-    const { counterexamplePath: path, numRuns: run, numShrinks: shrinks } = details;
-    const failure = session.failure(errorInstance.violation, {
-      cluster: errorInstance.cluster,
-      counterexample: { scene, drawn: first ?? scene, seed, path, run, shrinks },
-    });
-    await warnOfSharedState(title, anySubject, passed, runAndMark);
-    throw failure;
-  }
-  // An error from outside the cluster, in a generator for instance, is a mistake in the test itself.
-  if (details.failed) await session.attempt(() => Promise.reject(errorInstance));
+  const throwIfFailed = async (
+    { details, first }: Drawn<SceneCase<P>>,
+    more: Pick<Counterexample, 'runsBefore'> = {},
+  ): Promise<void> => {
+    const { counterexample, errorInstance } = details;
+    if (counterexample !== null && errorInstance instanceof LabFailure) {
+      if (isWithoutRun(errorInstance)) throw errorInstance;
+      const [scene] = counterexample;
+      // The seed of `details` has a sign from 2³¹ on.
+      const { seed } = options;
+      const { counterexamplePath: path, numRuns: run, numShrinks: shrinks } = details;
+      const failure = session.failure(errorInstance.violation, {
+        cluster: errorInstance.cluster,
+        counterexample: { scene, drawn: first ?? scene, seed, path, run, shrinks, ...more },
+      });
+      await warnOfSharedState(title, anySubject, passed, runAndMark);
+      throw failure;
+    }
+    // An error from outside the cluster, in a generator for instance, is a mistake in the test itself.
+    if (details.failed) await session.attempt(() => Promise.reject(errorInstance));
+  };
+
+  await throwIfFailed(usual);
   for (const [mark, count] of marks) {
     if (count > 0 || options.runs === 1 || options.checksNeeds === false) continue;
     const sentence = `none of ${runs} runs met what this test is about: ${mark}`;
@@ -102,9 +111,12 @@ export async function checkCases<P extends Protocol>(
   const isEmpty = !spec.check && !spec.liveness && (spec.invariants ?? []).length === 0;
   if (isEmpty && anySubject.lab === NO_LAB)
     warnOnce(`"${title}" has no check, invariants or liveness, so only an error fails it`);
-  return {
-    ...session.report(),
+  const found = {
     marks: Object.fromEntries(marks),
     drawn: { set, kinds: Object.fromEntries(kinds) },
   };
+  const storms = await checkStorms(spec, session, subject, options);
+  if (storms === undefined) return { ...session.report(), ...found };
+  await throwIfFailed(storms, { runsBefore: runs });
+  return { ...session.report(), ...found, runs, storms: storms.finished };
 }

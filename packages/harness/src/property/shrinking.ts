@@ -34,6 +34,13 @@ export class Shrinking<Case> {
   #untilCpuMs = Infinity;
   #untilMs = Infinity;
 
+  readonly #effort: number;
+
+  /** @param effort multiplies the limits of runs and events */
+  constructor(effort = 1) {
+    this.#effort = effort;
+  }
+
   get hasBegun(): boolean {
     return this.#rule !== undefined;
   }
@@ -44,7 +51,7 @@ export class Shrinking<Case> {
     if (!this.hasBegun) return true;
     this.#runs += 1;
     return (
-      this.#runs <= MOST_RUNS &&
+      this.#runs <= MOST_RUNS * this.#effort &&
       events < this.#untilEvents &&
       cpuMs() < this.#untilCpuMs &&
       performance.now() < this.#untilMs
@@ -64,7 +71,7 @@ export class Shrinking<Case> {
       const wanted = RUNS_OF_FIRST_LENGTH * (events - this.#eventsBefore);
       // The report of a run without end shows its loop, however large the case is.
       const limit = violation.kind === 'runaway' ? FEWEST_EVENTS : MOST_EVENTS;
-      const most = Math.min(limit, Math.max(FEWEST_EVENTS, wanted));
+      const most = this.#effort * Math.min(limit, Math.max(FEWEST_EVENTS, wanted));
       const isFinal = isSlow(violation) || isWithoutRun(failure);
       this.#untilEvents = isFinal ? events : events + most;
     }

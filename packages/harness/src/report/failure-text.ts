@@ -109,9 +109,11 @@ function theCase(report: Omit<FailureReport, 'text'>): string[] {
   ];
 }
 
-function smallest({ run, seed, shrinks }: Counterexample | SmallestInput): string {
+function smallest(found: Counterexample | SmallestInput): string {
+  const { run, seed, shrinks } = found;
+  const kind = 'runsBefore' in found ? 'storm' : 'run';
   return indent(
-    `The smallest case found (run ${run} with seed ${seed}, ${shrinks} ${shrinks === 1 ? 'step' : 'steps'} of shrinking)`,
+    `The smallest case found (${kind} ${run} with seed ${seed}, ${shrinks} ${shrinks === 1 ? 'step' : 'steps'} of shrinking)`,
   );
 }
 

@@ -14,6 +14,8 @@ export interface Counterexample {
   readonly path: string;
   /** Which of the drawn cases failed, from 1. */
   readonly run: number;
+  /** If a storm failed after the usual cases had passed: their number. `run` and `path` then refer to the set `storm`. */
+  readonly runsBefore?: number;
   readonly shrinks: number;
 }
 

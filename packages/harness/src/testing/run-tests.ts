@@ -170,8 +170,10 @@ async function runSeed(
     // The runs that shrank the case are no drawn cases.
     const drawn =
       (failure.counterexample ?? failure.input ?? failure.walk)?.run ?? failure.ran.runs;
+    const runsBefore = failure.counterexample?.runsBefore;
+    const counts = runsBefore === undefined ? { runs: drawn } : { runs: runsBefore, storms: drawn };
     return {
-      report: { ...failure.ran, runs: drawn },
+      report: { ...failure.ran, ...counts },
       failure: await reportFailure(test, subject, failure, how),
     };
   }
@@ -187,6 +189,7 @@ function sumOfReports(one: RunReport, other: RunReport): RunReport {
     ...(one.isOverLimit && { isOverLimit: true }),
     ...(other.drawn && { drawn: { ...other.drawn, kinds } }),
     runs: one.runs + other.runs,
+    ...(one.storms !== undefined && { storms: one.storms + (other.storms ?? 0) }),
     clusters: one.clusters + other.clusters,
     events: one.events + other.events,
     operations: one.operations + other.operations,

@@ -41,6 +41,8 @@ export interface RunProgress {
 export interface RunReport {
   /** Cases that were run: 1 for an example. */
   readonly runs: number;
+  /** The storms that a property ran to their end after those cases. The other totals include them. */
+  readonly storms?: number;
   readonly clusters: number;
   readonly events: number;
   readonly operations: number;

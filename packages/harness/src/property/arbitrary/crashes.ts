@@ -38,6 +38,7 @@ export function crashes(options: CrashOptions = {}): FaultArbitrary {
   return {
     kind: 'crash',
     crashStop: !recover,
+    isRepeatable: recover && !disk.includes('wiped'),
     roles,
     draw: (withinMs) =>
       fc

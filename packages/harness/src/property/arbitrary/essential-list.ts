@@ -20,9 +20,11 @@ export function essentialList<T>(
 /**
  * The numbers 0, 1, 2, … of the steps of a fault such as a restart loop, at least one and at most `most`. Shrinks by removing
  * steps; the others keep their numbers, and with them their times.
+ *
+ * @param fewest the fewest steps that are drawn
  */
-export function essentialRecords(most: number): Arbitrary<number[]> {
-  return new EssentialList((index) => fc.constant(index), 1, [1, most]);
+export function essentialRecords(most: number, fewest = 1): Arbitrary<number[]> {
+  return new EssentialList((index) => fc.constant(index), 1, [fewest, most]);
 }
 
 /** True when it is drawn; shrinks to false. */

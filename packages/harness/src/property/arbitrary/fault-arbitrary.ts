@@ -28,6 +28,8 @@ export interface FaultArbitrary {
   readonly roles?: readonly string[] | undefined;
   /** Crashed nodes stay down, also when the network heals. */
   readonly crashStop?: boolean;
+  /** A storm may have dozens of these faults, and may move them. Default false: storms leave the kind out. */
+  readonly isRepeatable?: boolean;
   /** @param withinMs faults begin between 0 and this */
   draw(withinMs: number): Arbitrary<PlacedFault>;
 }

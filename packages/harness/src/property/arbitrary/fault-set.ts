@@ -16,12 +16,22 @@ export interface FaultSet {
   readonly isOftenSimple?: boolean;
 }
 
+const OFTEN_SIMPLE = {
+  kinds: [1, Infinity],
+  rate: [1, 10],
+  faults: [0, 1],
+  harm: [0, 1],
+  isOftenSimple: true,
+} as const;
+
 /**
  * - `lite`: few faults, and gentle.
  * - `swarm`: each case has a random subset of the kinds at random rates, because a plan of all kinds at
  *   once hides what a plan of few would show. The default.
  * - `simple`: as `swarm`, but every other case has only one or two of the simplest kinds, which is what most
- *   mistakes need. The default of properties without an id, those of one's own code.
+ *   mistakes need. The default of properties without an id.
+ * - `storm`: requests come in bursts, and dozens of short faults meet them. A scene with `maxFaults` gets the bursts, and
+ *   the faults of `simple`. Outside of labs, storms follow the usual cases unless a set is named.
  * - `harsh`: everything at once. All of it ends at healing.
  *
  * @see Groce et al. 2012, Swarm Testing
@@ -29,17 +39,12 @@ export interface FaultSet {
 export const faultSets = {
   lite: { kinds: [1, 2], rate: [1, 3], faults: [0, 0.34], harm: [0, 0.25] },
   swarm: { kinds: [1, Infinity], rate: [1, 10], faults: [0, 1], harm: [0, 1] },
-  simple: {
-    kinds: [1, Infinity],
-    rate: [1, 10],
-    faults: [0, 1],
-    harm: [0, 1],
-    isOftenSimple: true,
-  },
+  simple: OFTEN_SIMPLE,
+  storm: OFTEN_SIMPLE,
   harsh: { kinds: [Infinity, Infinity], rate: [10, 10], faults: [1, 2], harm: [0.5, 1] },
 } as const satisfies Readonly<Record<string, FaultSet>>;
 
-/** `lite`, `swarm`, `simple` or `harsh`: see {@link faultSets}. */
+/** `lite`, `swarm`, `simple`, `storm` or `harsh`: see {@link faultSets}. */
 export type FaultSetName = keyof typeof faultSets;
 
 /** The kinds of fault that a case drew, with their weights. */
@@ -54,6 +59,8 @@ export interface FaultOptions {
 export interface DrawnPlan {
   readonly options: FaultOptions;
   readonly faults: readonly PlacedFault[];
+  /** Moves a request from its drawn time. Default: it stays. */
+  readonly timeOfRequest?: (atMs: number) => number;
 }
 
 /** Draws options by the rules of a set, and a plan under them that shrinks to its essential faults. */

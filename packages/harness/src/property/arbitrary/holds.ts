@@ -18,6 +18,7 @@ export function holds(
   const kinds = options.on === undefined ? (['link', 'node'] as const) : [options.on];
   return {
     kind: 'hold',
+    isRepeatable: true,
     draw: (withinMs) =>
       fc
         .record({

@@ -40,6 +40,7 @@ export function linkFaults(options: LinkFaultOptions): FaultArbitrary {
   const { lossProbability, duplicateProbability } = options;
   return {
     kind: 'link fault',
+    isRepeatable: true,
     draw: (withinMs) =>
       fc
         .record({

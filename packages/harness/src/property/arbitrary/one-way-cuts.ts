@@ -9,6 +9,7 @@ export function oneWayCuts(options: { readonly forMs?: Range } = {}): FaultArbit
   expectRanges('oneWayCuts()', options, { forMs: true });
   return {
     kind: 'one-way cut',
+    isRepeatable: true,
     draw: (withinMs) =>
       fc
         .record({

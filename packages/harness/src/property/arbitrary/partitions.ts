@@ -18,6 +18,7 @@ export function partitions(options: { readonly forMs?: Range } = {}): FaultArbit
   expectRanges('partitions()', options, { forMs: true });
   return {
     kind: 'partition',
+    isRepeatable: true,
     draw: (withinMs) =>
       fc
         .record({

@@ -17,6 +17,7 @@ export function pauses(
   expectRanges('pauses()', options, { roles: true, forMs: true });
   return {
     kind: 'pause',
+    isRepeatable: true,
     roles: options.roles,
     draw: (withinMs) =>
       fc

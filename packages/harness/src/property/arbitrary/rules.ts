@@ -37,6 +37,7 @@ export function rules(options: RuleOptions = {}): FaultArbitrary {
   const { nth = 5, byMs = [1, 200], forMs } = options;
   return {
     kind: 'rule',
+    isRepeatable: true,
     draw: (withinMs) =>
       fc
         .record({

@@ -8,6 +8,8 @@ import { plan, type DrawnPlan, type FaultOptions, type FaultSetName } from './fa
 import { moment } from './moment.ts';
 import { network, type NetworkRanges } from './network.ts';
 import { choice, pick } from './pick.ts';
+import { storm, withBursts } from './storm.ts';
+import { ingredientsOf } from './storm-ingredients.ts';
 import { kindsOf, swarm, type Swarm } from './swarm.ts';
 import type { Workload } from './workload.ts';
 import { expectRanges } from './expect-ranges.ts';
@@ -32,7 +34,7 @@ export interface SceneSpec<P extends Protocol> {
    * of the kinds at rates of its own, or no fault. Default: `swarm()`; an empty list for none.
    */
   readonly faults?: readonly FaultArbitrary[] | Swarm;
-  /** Default 6. Harsh cases have up to twice as many. */
+  /** Default 6, and up to some hundreds in a storm. Harsh cases have up to twice as many. */
   readonly maxFaults?: number;
 }
 
@@ -67,6 +69,8 @@ export interface Scene<P extends Protocol = Protocol> {
   casesUnder(set: FaultSetName): Arbitrary<SceneCase<P>>;
   /** The healing does not restart a node whose crash has no `forMs`. */
   readonly crashStop: boolean;
+  /** Whether the set `storm` has other cases than `simple`. */
+  readonly hasStorms?: boolean;
 }
 
 /**
@@ -89,14 +93,33 @@ export function scene<P extends Protocol>(spec: SceneSpec<P>): Scene<P> {
   const { withinMs = 2000, faults = swarm() } = spec;
   const kinds = (set: FaultSetName): readonly FaultArbitrary[] =>
     'except' in faults ? kindsOf(faults, set, withinMs) : faults;
-  const casesUnder = (set: FaultSetName): Arbitrary<SceneCase<P>> =>
-    casesOf(spec, plan(kinds(set), set, { maxFaults: spec.maxFaults ?? 6, withinMs }), withinMs);
+  const ingredients = spec.maxFaults === undefined ? ingredientsOf(faults, withinMs) : [];
+  const hasStorms =
+    withinMs >= SHORTEST_STORM_MS && (ingredients.length > 0 || spec.workload !== undefined);
+  const casesUnder = (set: FaultSetName): Arbitrary<SceneCase<P>> => {
+    const ofPlan = set === 'storm' ? 'simple' : set;
+    const usual = plan(kinds(ofPlan), ofPlan, { maxFaults: spec.maxFaults ?? 6, withinMs });
+    if (set !== 'storm' || !hasStorms) return casesOf(spec, usual, withinMs);
+    const delayMs = spec.workload && Math.max(1, spec.network?.delayMs?.[1] ?? 10);
+    const stormy =
+      ingredients.length === 0
+        ? withBursts(usual, withinMs, delayMs)
+        : storm(ingredients, withinMs, delayMs);
+    return fc.noBias(casesOf(spec, stormy, withinMs, STORM_OPERATIONS));
+  };
   return {
     cases: casesUnder('swarm'),
     casesUnder,
+    hasStorms,
     crashStop: kinds('swarm').some((fault) => fault.crashStop === true),
   };
 }
+
+/** The operations of a shorter case only steer a scene that `check` plays. */
+const SHORTEST_STORM_MS = 100;
+
+/** A storm has at least this share of the most operations. */
+const STORM_OPERATIONS = 0.8;
 
 /** @throws {RangeError} for a scene that would silently lack some of its nodes, requests or faults */
 function expectScene<P extends Protocol>(spec: SceneSpec<P>): void {
@@ -140,6 +163,7 @@ function casesOf<P extends Protocol>(
   spec: SceneSpec<P>,
   plan: Arbitrary<DrawnPlan>,
   withinMs: number,
+  shareOfOperations = 0,
 ): Arbitrary<SceneCase<P>> {
   const { workload, operations = [1, 20] } = spec;
   return fc
@@ -149,7 +173,7 @@ function casesOf<P extends Protocol>(
       members: members(spec.nodes),
       network: network(spec.network),
       plan,
-      operations: drawOperations(workload, operations, withinMs),
+      operations: drawOperations(workload, operations, withinMs, shareOfOperations),
       seed: choice(),
       waits: unlessShrunk(),
     })
@@ -158,7 +182,8 @@ function casesOf<P extends Protocol>(
       const receivers = receiversOf(place, workload);
       const operations = parts.operations.flatMap(({ node: chosen, ...operation }) => {
         const node = pick(place, receivers, chosen);
-        return node === undefined ? [] : [{ ...operation, node }];
+        const atMs = parts.plan.timeOfRequest?.(operation.atMs) ?? operation.atMs;
+        return node === undefined ? [] : [{ ...operation, atMs, node }];
       });
       const faults = parts.plan.faults
         .flatMap((placed) => placed(place) ?? [])
@@ -216,6 +241,7 @@ function drawOperations<P extends Protocol>(
   workload: Workload<P> | undefined,
   count: Range,
   withinMs: number,
+  leastShare: number,
 ): Arbitrary<DrawnOperation<P['request']>[]> {
   if (workload === undefined) return fc.constant([]);
   const operation: Arbitrary<DrawnOperation<P['request']>> = fc.record({
@@ -223,7 +249,8 @@ function drawOperations<P extends Protocol>(
     node: choice(),
     request: workload.request,
   });
-  return essentialList(operation, count);
+  const [fewest, most] = count;
+  return essentialList(operation, count, [Math.max(fewest, Math.ceil(most * leastShare)), most]);
 }
 
 function placeOf(members: Members): Place {

@@ -49,6 +49,7 @@ export function shapedPartitions(
   for (const shape of shapes) expectOneOf('a shape of partitions', shape, PARTITION_SHAPES);
   return {
     kind: 'shaped partition',
+    isRepeatable: true,
     draw: (withinMs) =>
       fc
         .record({

@@ -1,0 +1,55 @@
+import type { Fault } from '@netsplit/simulator';
+import fc from 'fast-check';
+import { essentialRecords } from './essential-list.ts';
+import type { FaultArbitrary } from './fault-arbitrary.ts';
+import { choice, shareOf, shuffled } from './pick.ts';
+
+/** Each link takes two events. In a larger cluster, the links of the other nodes stay good. */
+const MOST_NODES = 10;
+/** A case shrinks by groups of links, because their number is not known when it is drawn. */
+const GROUPS = 64;
+
+interface Admitted {
+  readonly loses: boolean;
+  readonly duplicates: boolean;
+  readonly delays: boolean;
+}
+
+/** All links are bad for the first three quarters of a case, and their messages arrive within the last one. Shrinks to fewer links. */
+export function badLinks({ loses, duplicates, delays }: Admitted): FaultArbitrary {
+  const oneOf = (isAdmitted: boolean, ...values: number[]): fc.Arbitrary<number> =>
+    fc.constantFrom(0, ...(isAdmitted ? values : []));
+  return {
+    kind: 'bad links',
+    draw: (withinMs) =>
+      fc
+        .record({
+          groups: essentialRecords(GROUPS, GROUPS),
+          lossProbability: oneOf(loses, 0, 0.1, 0.3, 0.5),
+          duplicateProbability: oneOf(duplicates, 0, 0.1, 0.4),
+          medianShare: oneOf(delays, 0.005, 0.015, 0.04, 0.08),
+          order: choice(),
+        })
+        .map(({ groups, order, lossProbability, duplicateProbability, medianShare }) => (place) => {
+          const maxMs = Math.ceil(withinMs / 4);
+          const medianMs = Math.ceil(withinMs * medianShare);
+          const conditions = {
+            ...(lossProbability > 0 && { lossProbability }),
+            ...(duplicateProbability > 0 && { duplicateProbability }),
+            ...(medianMs > 0 && {
+              delayMs: { kind: 'log-normal', medianMs, sigma: 1, maxMs } as const,
+            }),
+          };
+          const forMs = withinMs - maxMs;
+          if (forMs <= 0 || Object.keys(conditions).length === 0) return undefined;
+          const nodes = shuffled(place, order).slice(0, MOST_NODES);
+          const kept = new Set(groups);
+          return nodes.flatMap((from) =>
+            nodes
+              .filter((to) => to !== from)
+              .filter((to) => kept.has(Math.floor(shareOf(place, from, to, order) * GROUPS)))
+              .map((to): Fault => ({ kind: 'link', atMs: 0, from, to, ...conditions, forMs })),
+          );
+        }),
+  };
+}
