@@ -603,3 +603,12 @@ test('a note quotes a KeyError, which may mean a missing key', () => {
   const log = table('client,op,key,value,exception', 'a,put,x,1,', 'b,get,x,,KeyError');
   expect(readHistoryFile(log, 'kv').notes.join()).toContain('"KeyError" is not checked');
 });
+
+test('a row that failed without an end took no effect', () => {
+  const head = 'client,op,value,from,to,start,end,outcome';
+  expect(holds(`${head}\na,write,1,,,0,,fail\nb,read,1,,,5,6,ok`, 'register')).toBe(false);
+  const cas = `${head}\na,write,1,,,0,1,ok\na,cas,,1,2,2,,fail\nb,write,3,,,4,5,ok`;
+  expect(holds(`${cas}\nb,read,2,,,6,7,ok`, 'cas-register')).toBe(false);
+  // It may have found another value long after its start.
+  expect(holds(cas, 'cas-register', { failedCas: 'mismatch' })).toBe(true);
+});

@@ -71,7 +71,7 @@ export function readHistoryFile(
     return {
       history:
         options.failedCas === 'mismatch' && model !== 'own' && format !== 'trace'
-          ? read.history.map(asMismatch)
+          ? read.history.map((one) => (read.endless?.has(one) === true ? one : asMismatch(one)))
           : read.history,
       format,
       isKeyed: read.isKeyed,

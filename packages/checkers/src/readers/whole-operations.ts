@@ -18,6 +18,8 @@ export interface WholeOperations {
   readonly history: readonly Operation[];
   readonly isKeyed: boolean;
   readonly notes?: readonly string[];
+  /** The operations whose record has no end. If one of them failed, its start stands for its end. */
+  readonly endless?: ReadonlySet<Operation>;
 }
 
 /**
@@ -37,7 +39,8 @@ export function wholeOperations(rows: readonly Row[], model: Vocabulary): WholeO
   const plain = withPlainAnswers(rows, model);
   const history = plain.map((row, at) => operationOf(row, at + 1, model, outcomes, isKeyed));
   const notes = [...notesOnRows(plain, history, model, outcomes), ...notesOnUnreadKey(rows, model)];
-  return { history, isKeyed, notes };
+  const endless = history.filter((_, at) => timeIn(rows[at]?.fields['returnedAt']) === undefined);
+  return { history, isKeyed, notes, endless: new Set(endless) };
 }
 
 /** Reads a count in quotes as a number, and 1 and 0 as true and false unless other numbers stand in their place. */
@@ -116,6 +119,8 @@ function operationOf(
       'it does not say when it returned: give it an end, as a number or as 2026-03-01T10:00:00Z',
     );
   }
+  if (outcome === 'fail' && returnedAt === undefined)
+    return { ...common, outcome, returnedAt: invokedAt };
   if (outcome === 'info' || returnedAt === undefined) return { ...common, outcome: 'info' };
   if (returnedAt < invokedAt) throw new HistoryFileError(line, 'it returned before it was invoked');
   if (outcome === 'fail') return { ...common, outcome, returnedAt };
