@@ -612,3 +612,28 @@ test('a row that failed without an end took no effect', () => {
   // It may have found another value long after its start.
   expect(holds(cas, 'cas-register', { failedCas: 'mismatch' })).toBe(true);
 });
+
+test('an index that repeats gives way to the times', () => {
+  const head = 'index,client,type,op,value,time';
+  const ofClients = '0,b,invoke,read,,5\n1,b,ok,read,,6\n0,a,invoke,write,1,1\n1,a,ok,write,1,2';
+  expect(holds(`${head}\n${ofClients}`, 'register')).toBe(false);
+  const ofOperations =
+    '0,b,invoke,read,,0\n1,a,invoke,write,1,1\n1,a,ok,write,1,2\n0,b,ok,read,1,3';
+  expect(holds(`${head}\n${ofOperations}`, 'register')).toBe(true);
+});
+
+test.each([
+  [
+    'repeats',
+    '0,b,invoke,read,\n1,b,ok,read,\n0,a,invoke,read,\n1,a,ok,read,',
+    'repeats (2 in all',
+  ],
+  [
+    'contradicts the times',
+    '0,b,invoke,read,5\n1,b,ok,read,6\n2,a,invoke,read,1\n3,a,ok,read,2',
+    'times go back in it (1 in all, the first in line 4)',
+  ],
+])('a note names an index that %s, if it gives the order', (_, rows, note) => {
+  const { notes } = readHistoryFile(`index,client,type,op,time\n${rows}`, 'register');
+  expect(notes).toEqual([expect.stringContaining(note)]);
+});

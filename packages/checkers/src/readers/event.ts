@@ -90,6 +90,7 @@ function processIn(process: unknown): number | string | undefined {
 
 /**
  * Sorts events by `index` if all have one, else by `time` if that is wanted and all have one. Otherwise their order stays.
+ * An index that repeats may count the operations, or the events of one client, so times go before it.
  *
  * @throws {HistoryFileError} for an event without a time if others have one
  */
@@ -100,7 +101,16 @@ export function inOrder(
   const indexOf = ({ fields }: LogEvent) => fields['index'];
   if (events.every((event) => typeof indexOf(event) === 'number')) {
     const sorted = events.toSorted((one, other) => Number(indexOf(one)) - Number(indexOf(other)));
-    return { events: sorted, notes: [] };
+    const repeated = sorted.filter(
+      (event, at) => indexOf(event) === sorted[at - 1]?.fields['index'],
+    );
+    const times = byTime ? timesOf(sorted) : [];
+    if (repeated.length === 0) return { events: sorted, notes: noteOnEarlyTimes(sorted, times) };
+    if (times[0] === undefined) {
+      const doubt = 'the index gives the order, although it repeats';
+      const advice = 'number the events of all clients together, or leave the index out';
+      return { events: sorted, notes: noteOn(repeated, doubt, advice) };
+    }
   }
   if (!byTime) return { events, notes: [] };
   const times = timesOf(events);
@@ -120,6 +130,18 @@ export function inOrder(
     times: timed.map(({ time }) => time),
     notes: [],
   };
+}
+
+/** An index may only number the rows of several clients' logs, which stand one after the other. */
+function noteOnEarlyTimes(
+  events: readonly LogEvent[],
+  times: readonly (number | undefined)[],
+): string[] {
+  return noteOn(
+    events.filter((_, at) => (times[at] ?? Infinity) < (times[at - 1] ?? -Infinity)),
+    'the index gives the order, although times go back in it',
+    'leave the index out if the times are right',
+  );
 }
 
 /** Gives a log that has only an order the times of its events. No time is earlier than the one before. */
