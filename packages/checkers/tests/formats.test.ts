@@ -272,3 +272,20 @@ describe('transactions', () => {
     );
   });
 });
+
+describe('no operation of a text log is skipped', () => {
+  const written = '0 :invoke :write 1\n0 :ok :write 1\n';
+
+  test('if its client is a keyword', () => {
+    const log = `${written}:nemesis :invoke :kill <all>\n:c1 :invoke :read nil\n:c1 :ok :read nil`;
+    expect(verdictOf(log, 'register')).toBe('not-linearizable');
+  });
+
+  test.each(['INFO my.test - ', 'INFO jepsen.core - Run begins\n[n1] '])(
+    'if it follows %j',
+    (prefix) => {
+      const log = `${written}${prefix}1 :invoke :read nil`;
+      expect(problemOf(() => readHistoryFile(log, 'register'))).toContain('is not of the form');
+    },
+  );
+});

@@ -12,6 +12,9 @@ const OPERATION =
 const OTHER_MESSAGE =
   /^(?:\S+\s+){0,3}(?:TRACE|DEBUG|INFO|WARN|ERROR|FATAL)\b(?!.*\bjepsen\.(?:util|print)\b.*?\s:?\w[\w-]*\s+:)/;
 
+/** An operation after a prefix that is not known. It must not be skipped as another message. */
+const STRAY_OPERATION = /\d\s+:(?:invoke|ok|fail|info)\s+:\w/;
+
 /** Whether a line is one of Jepsen's. */
 export function isJepsenLine(line: string): boolean {
   return (
@@ -32,12 +35,13 @@ export function isJepsenLine(line: string): boolean {
  */
 export function readJepsenLines(text: string): EventLog {
   const events: LogEvent[] = [];
+  const clients = new Set<string>();
   let others = 0;
   let isAmongOthers = false;
   for (const { line, content } of linesOf(text)) {
     const match = OPERATION.exec(content);
     if (match === null) {
-      if (!isAmongOthers && !OTHER_MESSAGE.test(content)) {
+      if (STRAY_OPERATION.test(content) || (!isAmongOthers && !OTHER_MESSAGE.test(content))) {
         const form = '<process> :<type> :<function> <value>';
         throw new HistoryFileError(line, `${quoted(content)} is not of the form ${form}`);
       }
@@ -47,8 +51,9 @@ export function readJepsenLines(text: string): EventLog {
     }
     isAmongOthers = false;
     const { 1: process = '', 2: type = '', 3: f = '', 4: rest = '' } = match;
+    if (type === 'invoke' && process !== ':nemesis') clients.add(process);
     // The nemesis is written as a keyword, and its values need not be EDN.
-    if (process.startsWith(':')) continue;
+    if (process.startsWith(':') && !clients.has(process)) continue;
     if (rest === '') {
       throw new HistoryFileError(line, 'the line ends without a value, where nil stands for none');
     }
