@@ -181,3 +181,13 @@ test.each([
     expect(checkIsolation([at(0, 'a', 'write', 1), unanswered, ...reads]).broken).toEqual(levels);
   },
 );
+
+test('a transaction cannot see the unanswered one that its process began next, whatever follows', () => {
+  const read = { ...EMPTY_READ, value: [1] };
+  const { broken } = checkIsolation([
+    { id: 1, process: 'a', outcome: 'ok', invokedAt: 0, returnedAt: 5, steps: [read] },
+    { id: 2, process: 'a', outcome: 'info', invokedAt: 5, steps: [APPEND] },
+    { id: 3, process: 'a', outcome: 'ok', invokedAt: 5, returnedAt: 6, steps: [read] },
+  ]);
+  expect(broken).toEqual(['strict-serializable']);
+});

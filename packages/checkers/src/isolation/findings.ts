@@ -20,8 +20,8 @@ export class Findings {
   /** Keys by their number in the graph. */
   readonly keys: string[] = [];
   readonly assumedInitial: { readonly key: string; readonly value: Value }[] = [];
-  /** Transaction → the one that its process began at the very time of its commit. */
-  readonly ownNext: ReadonlyMap<number, number>;
+  /** Transaction → those that its process began at the very time of its commit. */
+  readonly ownNext: ReadonlyMap<number, readonly number[]>;
   /** Words for an edge that rests on other transactions than its two. */
   inferredWords: (edge: Edge) => string | undefined = () => undefined;
   readonly #read = new Set<number>();

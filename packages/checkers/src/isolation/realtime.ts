@@ -8,7 +8,7 @@ import type { Transaction } from './transaction.ts';
  */
 export function addRealTime(
   transactions: readonly Transaction[],
-  ownNext: ReadonlyMap<number, number>,
+  ownNext: ReadonlyMap<number, readonly number[]>,
   graph: DependencyGraph,
 ): boolean {
   const ended = transactions.flatMap(({ outcome, returnedAt }, transaction) =>
@@ -35,17 +35,26 @@ export function addRealTime(
     }
     if (latest >= 0) graph.add(latest, transaction, LINK, -1);
   }
-  for (const [earlier, later] of ownNext) graph.add(earlier, later, RT, -1);
+  for (const [earlier, laters] of ownNext)
+    for (const later of laters) graph.add(earlier, later, RT, -1);
   return begun.length > 0;
 }
 
-/** For each committed transaction, the one that its process began at the very time of its commit. */
-export function ownSuccessors(transactions: readonly Transaction[]): ReadonlyMap<number, number> {
+/**
+ * For each committed transaction, those that its process began at the very time of its commit, up to the next one that
+ * committed.
+ */
+export function ownSuccessors(
+  transactions: readonly Transaction[],
+): ReadonlyMap<number, readonly number[]> {
   const tied = tiedPredecessors(transactions);
   if (tied.size === 0) return new Map();
   const numbers = new Map(transactions.map((one, at) => [one, at]));
   const numberOf = (one: Transaction) => numbers.get(one) as number;
-  return new Map([...tied].map(([later, earlier]) => [numberOf(earlier), numberOf(later)]));
+  const successors = new Map<number, number[]>();
+  for (const [later, earlier] of tied)
+    successors.getOrInsert(numberOf(earlier), []).push(numberOf(later));
+  return successors;
 }
 
 /**

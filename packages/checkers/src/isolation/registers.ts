@@ -196,9 +196,9 @@ function addMissedWrites(
     const writer = writes.of(value)?.transaction;
     if (writer === undefined || writer === transaction || findings.isAborted(writer)) continue;
     if (isChange === true) findings.graph.add(transaction, writer, RW, key);
-    const own = findings.ownNext.get(writer) ?? -1;
-    const isRewritten = writers.has(own) && findings.isCommitted(own);
-    for (const next of [nextAfter(writer), isRewritten ? own : undefined])
+    const own = findings.ownNext.get(writer) ?? [];
+    const rewriters = own.filter((one) => writers.has(one) && findings.isCommitted(one));
+    for (const next of [nextAfter(writer), ...rewriters])
       if (next !== undefined) findings.graph.add(transaction, next, STALE, key);
   }
 }
