@@ -318,3 +318,15 @@ describe('isolation', () => {
     expect(checkIsolation(lists('x+1', 'x=1'), { maxMs: 0 }).verdict).toBe('unknown');
   });
 });
+
+test('a read of only the text of a written value returns what nobody wrote', () => {
+  const steps: Step[] = [
+    { kind: 'write', key: 'x', value: { n: 1 } },
+    { kind: 'read', key: 'x', value: '{"n":1}' },
+  ];
+  const { anomalies } = checkIsolation(
+    steps.map((step, id) => ({ id, process: id, outcome: 'ok', steps: [step] })),
+    { initial: null },
+  );
+  expect(anomalies.map(({ name }) => name)).toEqual(['unwritten-read']);
+});

@@ -109,7 +109,8 @@ export class Writes {
   }
 }
 
-/** Identifies a value by its content: equal values have the same id. */
+/** Identifies a value by its content: equal values have the same id, and a list differs from its text. */
 export function idOf(value: Value): unknown {
-  return typeof value === 'object' && value !== null ? textOf(value) : value;
+  const hasText = typeof value === 'string' || (typeof value === 'object' && value !== null);
+  return hasText ? textOf(value) : value;
 }
