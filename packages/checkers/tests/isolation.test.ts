@@ -330,3 +330,16 @@ test('a read of only the text of a written value returns what nobody wrote', () 
   );
   expect(anomalies.map(({ name }) => name)).toEqual(['unwritten-read']);
 });
+
+test('a history with both lists and registers is unknown', () => {
+  const steps: Step[] = [
+    { kind: 'write', key: 'x', value: [1] },
+    { kind: 'append', key: 'y', value: 1 },
+    { kind: 'read', key: 'x', value: [1] },
+  ];
+  const { verdict, why } = checkIsolation(
+    steps.map((step, id) => ({ id, process: id, outcome: 'ok', steps: [step] })),
+  );
+  expect(verdict).toBe('unknown');
+  expect(why).toContain('transaction 1 appends to a list, and transaction 0 writes a register');
+});

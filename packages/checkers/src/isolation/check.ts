@@ -53,7 +53,7 @@ export interface Isolation {
  * For lists, to which transactions append, the result is exact, with one exception: under snapshot isolation, the order of
  * two appends that were never read is unknown. For registers, the order of versions is only partly known. An unknown order
  * may hide an anomaly, but never produces a false one. Predicate reads are not supported. The verdict is `unknown` if a
- * value was written twice or the budget ran out.
+ * value was written twice, the history has both lists and registers, or the budget ran out.
  *
  * @see Adya, Liskov and O'Neil 2000, "Generalized isolation level definitions", on the anomalies; Kingsbury and Alvaro 2020,
  * "Elle: Inferring isolation anomalies from experimental observations", on finding them; Cerone and Gotsman 2018, "Analysing
@@ -73,7 +73,9 @@ export function checkIsolation(
   const remaining = new RemainingBudget(budget);
   const graph = new DependencyGraph(transactions.length);
   const findings = new Findings(transactions, graph);
-  const unclear = hasLists(transactions) ? readLists(findings) : readRegisters(findings, initial);
+  const unclear =
+    whyMixed(transactions) ??
+    (hasLists(transactions) ? readLists(findings) : readRegisters(findings, initial));
   if (unclear !== undefined) {
     return { verdict: 'unknown', level, broken: [], kept: [], anomalies: [], why: unclear };
   }
@@ -139,9 +141,23 @@ function warnOfUndefined(transactions: readonly Transaction[]): void {
   );
 }
 
+function firstWith(
+  kind: Step['kind'],
+  transactions: readonly Transaction[],
+): Transaction | undefined {
+  return transactions.find(({ steps }) => steps.some((step) => step.kind === kind));
+}
+
+/** Among lists, a write would be taken for an append. */
+function whyMixed(transactions: readonly Transaction[]): string | undefined {
+  const appender = firstWith('append', transactions);
+  const writer = firstWith('write', transactions);
+  if (appender === undefined || writer === undefined) return undefined;
+  return `transaction ${appender.id} appends to a list, and transaction ${writer.id} writes a register, but a history may have only one of the two`;
+}
+
 function hasLists(transactions: readonly Transaction[]): boolean {
-  const has = (kind: Transaction['steps'][number]['kind']) =>
-    transactions.some(({ steps }) => steps.some((step) => step.kind === kind));
+  const has = (kind: Step['kind']) => firstWith(kind, transactions) !== undefined;
   const isList = ({ kind, value }: Transaction['steps'][number]) =>
     kind === 'read' && Array.isArray(value);
   return has('append') || (!has('write') && transactions.some(({ steps }) => steps.some(isList)));
