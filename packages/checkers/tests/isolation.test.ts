@@ -343,3 +343,15 @@ test('a history with both lists and registers is unknown', () => {
   expect(verdict).toBe('unknown');
   expect(why).toContain('transaction 1 appends to a list, and transaction 0 writes a register');
 });
+
+test('a read of its own later write blames no other reader', () => {
+  const read = { kind: 'read', key: 'x', value: 1 } as const;
+  const { anomalies } = checkIsolation(
+    [
+      { id: 0, process: 0, outcome: 'ok', steps: [read, { ...read, kind: 'write' }] },
+      { id: 1, process: 1, outcome: 'ok', steps: [read] },
+    ],
+    { initial: null },
+  );
+  expect(anomalies.map(({ name }) => name)).toEqual(['unwritten-read']);
+});

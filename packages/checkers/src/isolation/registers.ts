@@ -150,11 +150,11 @@ function order(
     const write = value === null ? undefined : writes.of(value);
     if (write?.transaction === transaction && rewritten === undefined) {
       findings.showEarlyRead(transaction, name, value);
-    } else if (write !== undefined) {
-      readFrom(write, transaction, key, findings);
-    } else if (value !== null) {
-      showUnwritten(transaction, value);
+      // Its write does not replace that version: it makes it.
+      continue;
     }
+    if (write !== undefined) readFrom(write, transaction, key, findings);
+    else if (value !== null) showUnwritten(transaction, value);
     if (!writers.has(transaction)) continue;
     const others = replacing.get(idOf(value)) ?? [];
     replacing.set(idOf(value), others);
