@@ -637,3 +637,11 @@ test.each([
   const { notes } = readHistoryFile(`index,client,type,op,time\n${rows}`, 'register');
   expect(notes).toEqual([expect.stringContaining(note)]);
 });
+
+test('an empty status is no success where others say ok', () => {
+  const rows = ['a,put,x,1,ok', 'b,put,x,2,', 'a,get,x,1,ok'];
+  const text = table('client,op,key,value,status', ...rows);
+  expect(holds(text, 'kv')).toBe(true);
+  expect(readHistoryFile(text, 'kv').notes.join()).toContain('counts as unknown');
+  expect(holds(text.replaceAll(',ok', ','), 'kv')).toBe(false);
+});

@@ -1,6 +1,6 @@
 // Finds rows whose failure shows only beside the other rows of their file.
 
-import { errorIn, fieldLike, HTTP_STATUS, SUCCESS, TIMEOUT } from './answer.ts';
+import { errorIn, fieldLike, HTTP_STATUS, isOk, SUCCESS, TIMEOUT } from './answer.ts';
 import { saysKeyIsMissing } from './missing-key.ts';
 import { type Fields, kindIn, returnsValue } from './vocabulary.ts';
 
@@ -11,6 +11,7 @@ export function unansweredAmong(rows: readonly Fields[]): (fields: Fields) => bo
   const kindsWithStatus = new Set(
     rows.filter((fields) => /^2\d\d\b/.test(textIn(fields, HTTP_STATUS))).map(kindIn),
   );
+  const kindsWithOutcome = new Set(rows.filter(({ outcome }) => isOk(outcome)).map(kindIn));
   // Any other number is the limit of the wait.
   const timeouts = new Set(rows.map((fields) => textIn(fields, TIMEOUT)));
   const isFlag = timeouts.size > 1 && timeouts.isSubsetOf(new Set(['', '0', '1']));
@@ -20,6 +21,7 @@ export function unansweredAmong(rows: readonly Fields[]): (fields: Fields) => bo
     // "not found" is an answer, too.
     if ((answer ?? '') !== '' || saysKeyIsMissing(errorIn(fields), fields['key'])) return false;
     return (
+      (kindsWithOutcome.has(kind) && (fields['outcome'] ?? '') === '') ||
       (isFlag && textIn(fields, TIMEOUT) === '1') ||
       (kindsWithStatus.has(kind) && textIn(fields, HTTP_STATUS) + textIn(fields, SUCCESS) === '')
     );
