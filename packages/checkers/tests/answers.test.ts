@@ -645,3 +645,10 @@ test('an empty status is no success where others say ok', () => {
   expect(readHistoryFile(text, 'kv').notes.join()).toContain('counts as unknown');
   expect(holds(text.replaceAll(',ok', ','), 'kv')).toBe(false);
 });
+
+test('keys that are objects name different registers', () => {
+  const write = { kind: 'write', key: { id: 1 }, value: 1 };
+  const read = { kind: 'read', key: { id: 2 } };
+  expect(holds(timed(write, { ...read, output: null }), 'register')).toBe(true);
+  expect(holds(timed({ input: write }, { input: read, output: 1 }), 'register')).toBe(false);
+});

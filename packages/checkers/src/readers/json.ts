@@ -10,6 +10,7 @@ import {
   type Fields,
   inputOf,
   isRecord,
+  keyOf,
   kindIn,
   returnsValue,
   type Vocabulary,
@@ -155,7 +156,7 @@ function operationOf(
   }
   const given = record['input'] as Fields;
   const meaning = model === 'own' ? given : meaningOf(line, { owner: process, ...given }, model);
-  const input = isKeyed ? { ...meaning, key: String(given['key']) } : meaning;
+  const input = isKeyed ? { ...meaning, key: keyOf(given['key']) } : meaning;
   if (invokedAt === undefined) {
     throw new HistoryFileError(
       line,

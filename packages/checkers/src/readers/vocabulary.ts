@@ -1,5 +1,5 @@
 import type { ModelName } from '../models/index.ts';
-import type { Value } from '../value.ts';
+import { textOf, type Value } from '../value.ts';
 
 /** An operation's input before it is checked: its `kind` and its parameters. */
 export type Fields = Readonly<Record<string, unknown>>;
@@ -11,6 +11,11 @@ export function isRecord(value: unknown): value is Fields {
 /** The kind of a row's operation, in small letters. */
 export function kindIn(fields: Fields): string {
   return String(fields['f'] ?? fields['kind'] ?? '').toLowerCase();
+}
+
+/** A key as text. One of several parts is an object or a list. */
+export function keyOf(key: unknown): string {
+  return typeof key === 'string' ? key : textOf(key);
 }
 
 /** The model whose operations a file holds. `own` is the user's own model, with any operations. */

@@ -5,7 +5,7 @@ import { HistoryFileError } from './problem.ts';
 import { notesOnRows } from './row-notes.ts';
 import { outcomeIn, RowOutcomes } from './row-outcome.ts';
 import { notesOnUnreadKey } from './unread-key.ts';
-import { type Fields, inputOf, kindIn, type Vocabulary } from './vocabulary.ts';
+import { type Fields, inputOf, keyOf, kindIn, type Vocabulary } from './vocabulary.ts';
 
 /** An operation with its beginning and its end in one record. The fields have the names of `fieldNames`. */
 export interface Row {
@@ -90,7 +90,7 @@ function operationOf(
   const kind = kindIn(fields);
   const meaning = inputOf(model, { owner: process, ...fields, kind });
   if ('wrong' in meaning) throw new HistoryFileError(line, meaning.wrong);
-  const input = isKeyed ? { ...meaning.input, key: String(key) } : meaning.input;
+  const input = isKeyed ? { ...meaning.input, key: keyOf(key) } : meaning.input;
   const invokedAt = timeIn(fields['invokedAt']);
   const returnedAt = timeIn(fields['returnedAt']);
   if (invokedAt === undefined) {
