@@ -652,3 +652,10 @@ test('keys that are objects name different registers', () => {
   expect(holds(timed(write, { ...read, output: null }), 'register')).toBe(true);
   expect(holds(timed({ input: write }, { input: read, output: 1 }), 'register')).toBe(false);
 });
+
+test('a read of a set that returns nothing found it empty', () => {
+  const read = { kind: 'read', output: null };
+  expect(holds(timed(read), 'set')).toBe(true);
+  expect(holds(table('client,op,value,result', 'a,read,,'), 'set')).toBe(true);
+  expect(holds(timed({ kind: 'add', value: 1 }, read), 'set')).toBe(false);
+});

@@ -9,7 +9,7 @@ export type SetInput =
   | { readonly kind: 'add'; readonly value: Value }
   | { readonly kind: 'remove'; readonly value: Value }
   | { readonly kind: 'contains'; readonly value: Value }
-  /** Returns all members, in any order. */
+  /** Returns all members, in any order. Null counts as none, because Go writes an empty slice so. */
   | { readonly kind: 'read' };
 
 /**
@@ -50,5 +50,6 @@ export function set(): Model<readonly string[], SetInput, SetOutput> {
 
 /** The members that a read returned, sorted as in a state. With a duplicate, the list equals no set. */
 function membersIn(output: Value): Value {
+  if (output === null) return [];
   return Array.isArray(output) ? output.map(textOf).sort() : output;
 }
