@@ -289,3 +289,20 @@ describe('no operation of a text log is skipped', () => {
     },
   );
 });
+
+describe('a value that makes no sense is an error with its line', () => {
+  test.each([
+    ['counter', ':add :value nil', '1: add takes a number, not null'],
+    ['counter', ':add :value "one"', '1: add takes a number, not "one"'],
+    ['kv', ':append :key "x" :value {:a 1}', '1: append takes a text, not {"a":1}'],
+    ['kv', ':append :key "x" :value nil', '1: append takes a text, not null'],
+  ] as const)('%s: %s', (model, rest, problem) => {
+    const log = `{:process 0 :type :invoke :f ${rest}}`;
+    expect(problemOf(() => readHistoryFile(log, model))).toBe(problem);
+  });
+
+  test.each(['[:append :x]', '[:constructor :x 1]'])('the step %s', (step) => {
+    const log = `{:process 0 :type :ok :f :txn :value [${step}]}`;
+    expect(problemOf(() => readTransactions(log))).toMatch(/^1: .* is no step/);
+  });
+});

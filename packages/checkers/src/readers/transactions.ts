@@ -82,13 +82,13 @@ function named(transactions: readonly Transaction[]): Transaction[] {
   return transactions.map((one, index) => (areLinesUnique ? one : { ...one, id: index + 1 }));
 }
 
-const KINDS: Readonly<Record<string, Step['kind']>> = {
-  append: 'append',
-  r: 'read',
-  read: 'read',
-  w: 'write',
-  write: 'write',
-};
+const KINDS: ReadonlyMap<string, Step['kind']> = new Map([
+  ['append', 'append'],
+  ['r', 'read'],
+  ['read', 'read'],
+  ['w', 'write'],
+  ['write', 'write'],
+]);
 
 function stepsOf({ line, type, fields }: LogEvent): Step[] {
   const { value } = fields;
@@ -99,9 +99,9 @@ function stepsOf({ line, type, fields }: LogEvent): Step[] {
     );
   }
   return value.map((step: unknown) => {
-    const [name, key, argument = null] = Array.isArray(step) ? (step as unknown[]) : [];
-    const kind = typeof name === 'string' ? KINDS[nameOf(name)] : undefined;
-    if (kind === undefined || key === undefined) {
+    const [name, key, argument] = Array.isArray(step) ? (step as unknown[]) : [];
+    const kind = typeof name === 'string' ? KINDS.get(nameOf(name)) : undefined;
+    if (kind === undefined || key === undefined || (kind !== 'read' && argument === undefined)) {
       throw new HistoryFileError(
         line,
         `${JSON.stringify(step)} is no step: [:append key value], [:w key value] or [:r key found]`,
@@ -109,8 +109,8 @@ function stepsOf({ line, type, fields }: LogEvent): Step[] {
     }
     const common = { key: typeof key === 'string' ? nameOf(key) : JSON.stringify(key) };
     if (kind !== 'read') return { ...common, kind, value: argument as Value };
-    return type === 'ok' && argument !== undefined
-      ? { ...common, kind, value: argument as Value }
+    return type === 'ok'
+      ? { ...common, kind, value: (argument ?? null) as Value }
       : { ...common, kind };
   });
 }

@@ -94,11 +94,22 @@ export function inputOf(
     }
     input[field] = field === 'key' ? String(argument) : argument;
   }
-  if (kind === 'append') input['value'] = String(input['value']);
+  if (kind === 'append') {
+    if (typeof value === 'object') return { wrong: `append takes a text, not ${textOf(value)}` };
+    input['value'] = String(value);
+  }
+  if (model === 'counter' && kind === 'add' && !isAmount(value))
+    return { wrong: `add takes a number, not ${textOf(value)}` };
   const { lock } = operation;
   if (model === 'lock' && (typeof lock === 'string' || typeof lock === 'number'))
     input['lock'] = String(lock);
   return { input };
+}
+
+/** A table keeps a number such as `+1` as text. */
+function isAmount(value: unknown): boolean {
+  const isText = typeof value === 'string' && value.trim() !== '';
+  return Number.isFinite(isText ? Number(value) : value);
 }
 
 /** Returns an operation's output, which the file has as `output` or, for reads, as `value`. */
