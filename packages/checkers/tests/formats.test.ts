@@ -306,3 +306,10 @@ describe('a value that makes no sense is an error with its line', () => {
     expect(problemOf(() => readTransactions(log))).toMatch(/^1: .* is no step/);
   });
 });
+
+test('a large integer of EDN is the same with N and without', () => {
+  const log = (found: string) =>
+    `0 :invoke :write 9007199254740993\n0 :ok :write nil\n0 :invoke :read nil\n0 :ok :read ${found}`;
+  expect(verdictOf(log('9007199254740993N'), 'register')).toBe('linearizable');
+  expect(verdictOf(log('9007199254740992N'), 'register')).toBe('not-linearizable');
+});

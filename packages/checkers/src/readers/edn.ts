@@ -197,10 +197,11 @@ export class EdnReader {
       default:
     }
     if (!NUMBER.test(token)) return token;
-    const number = Number(token.endsWith('N') || token.endsWith('M') ? token.slice(0, -1) : token);
+    const digits = token.endsWith('N') || token.endsWith('M') ? token.slice(0, -1) : token;
+    const number = Number(digits);
     if (Number.isNaN(number)) return token;
     // A larger integer stays text: as a number, two different ones could become equal.
-    return Number.isInteger(number) && !Number.isSafeInteger(number) ? token : number;
+    return Number.isInteger(number) && !Number.isSafeInteger(number) ? digits : number;
   }
 
   #skipSpace(): void {
