@@ -98,13 +98,17 @@ export function byProcess(history: History): Operation[][] {
     const line = lines.get(operation.process) ?? [];
     lines.set(operation.process, line);
     const before = line.at(-1);
-    if (before?.returnedAt !== undefined && before.returnedAt > operation.invokedAt) {
+    if (before?.returnedAt === undefined || before.returnedAt <= operation.invokedAt) {
+      line.push(operation);
+    } else if (before.invokedAt === (operation.returnedAt ?? operation.invokedAt)) {
+      // It took no time, and came first. A list that is sorted by start may have the two in either order.
+      line.splice(-1, 0, operation);
+    } else {
       throw new HistoryError(
         operation,
         `is invoked while its operation ${before.id} is under way. This check needs the order of each process, so give each client its own name`,
       );
     }
-    line.push(operation);
   }
   return [...lines.values()];
 }

@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import {
   checkIsolation,
   checkLinearizability,
+  checkSequentialConsistency,
   type History,
   models,
   type Operation,
@@ -190,4 +191,16 @@ test('a transaction cannot see the unanswered one that its process began next, w
     { id: 3, process: 'a', outcome: 'ok', invokedAt: 5, returnedAt: 6, steps: [read] },
   ]);
   expect(broken).toEqual(['strict-serializable']);
+});
+
+test('in a list with the newest first, an operation that took no time precedes a longer one of the same start', () => {
+  const verdict = (...history: Operation<RegisterInput>[]) =>
+    checkSequentialConsistency(history, register()).verdict;
+  expect(verdict(op('a', 'write', [5, 7]), op('a', 'stale read', [5, 5]))).toBe('sequential');
+  expect(verdict(op('a', 'stale read', [5, 7]), op('a', 'write', [5, 5]))).toBe('not-sequential');
+});
+
+test('a table with the newest first gets the note on operations of one instant', () => {
+  const rows = 'client,op,value,start,end\na,read,1,9,9\na,read,1,7,7\na,write,1,7,7';
+  expect(readHistoryFile(rows, 'register').notes.join()).toContain('the order of their rows');
 });

@@ -68,7 +68,7 @@ export function notesOnRows(
     const isRead = model !== 'own' && returnsValue(kindIn(fields));
     return isRead && fields['output'] === null && (history[at]?.output ?? null) !== null;
   });
-  const tied = tiedPredecessors(history);
+  const tied = tiedPredecessors(history.toSorted((one, other) => one.invokedAt - other.invokedAt));
   const ofOneInstant = rows.filter((_, at) => {
     const one = history[at];
     const before = one && tied.get(one);
