@@ -659,3 +659,27 @@ test('a read of a set that returns nothing found it empty', () => {
   expect(holds(table('client,op,value,result', 'a,read,,'), 'set')).toBe(true);
   expect(holds(timed({ kind: 'add', value: 1 }, read), 'set')).toBe(false);
 });
+
+test.each([
+  ['read_value is not read', table('client,op,value,read_value', 'a,write,1,', 'b,read,,1')],
+  [
+    'got is not read',
+    json(
+      { type: 'invoke', f: 'write', value: 1 },
+      { type: 'ok' },
+      { type: 'invoke', f: 'read' },
+      { type: 'ok', f: 'read', got: 1 },
+    ),
+  ],
+  ['its result counts', table('client,op,value,response', 'a,write,1,200', 'b,read,1,200')],
+  [
+    'tells of a failure',
+    json({ type: 'invoke', f: 'cas', value: [1, 2] }, { type: 'ok', success: false }),
+  ],
+  [
+    'tells of a failure',
+    'client,type,op,value,result\na,invoke,write,1,\na,ok,write,1,timeout\nb,invoke,read,,\nb,ok,read,,',
+  ],
+])('a note points to an answer that is not read: %s', (note, text) => {
+  expect(readHistoryFile(text, 'cas-register').notes).toEqual([expect.stringContaining(note)]);
+});

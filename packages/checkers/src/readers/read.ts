@@ -13,6 +13,7 @@ import { HistoryFileError } from './problem.ts';
 import { looksLikeTable, readTable } from './table.ts';
 import { readTraceHistory } from './trace.ts';
 import type { Meaning } from './trace-operations.ts';
+import { noteOnDoubtfulEnds, notesOnUnreadAnswer } from './unread-answer.ts';
 import { notesOnUnreadKey } from './unread-key.ts';
 import type { Vocabulary } from './vocabulary.ts';
 import type { WholeOperations } from './whole-operations.ts';
@@ -82,9 +83,12 @@ export function readHistoryFile(
   const log = historyOfLog(events, model, options.failedCas);
   const invoked =
     events.isJepsen || log.isKeyed ? [] : events.events.filter(({ type }) => type === 'invoke');
+  const ended = events.isJepsen ? [] : events.events.filter(({ type }) => type === 'ok');
   const notes = [
     ...events.notes,
     ...notesOnUnreadKey(invoked, model),
+    ...notesOnUnreadAnswer(ended, log.history, model),
+    ...noteOnDoubtfulEnds(ended, model),
     ...notesOnHistory(log.history),
   ];
   return { ...log, format, notes };

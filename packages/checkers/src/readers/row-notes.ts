@@ -68,6 +68,19 @@ export function notesOnRows(
     const isRead = model !== 'own' && returnsValue(kindIn(fields));
     return isRead && fields['output'] === null && (history[at]?.output ?? null) !== null;
   });
+  const written = new Set(
+    rows.flatMap(({ fields }) =>
+      returnsValue(kindIn(fields)) ? [] : [fields['value'], fields['to']],
+    ),
+  );
+  const overruled = rows.filter(({ fields }, at) => {
+    const found = history[at]?.output;
+    const isRead = model !== 'own' && returnsValue(kindIn(fields));
+    const hasBoth = (fields['value'] ?? '') !== '' && written.has(fields['value']);
+    return (
+      isRead && hasBoth && found !== undefined && typeof found !== 'object' && !written.has(found)
+    );
+  });
   const tied = tiedPredecessors(history.toSorted((one, other) => one.invokedAt - other.invokedAt));
   const ofOneInstant = rows.filter((_, at) => {
     const one = history[at];
@@ -86,6 +99,11 @@ export function notesOnRows(
       twofold,
       'a read has the result null beside a value, and its value counts',
       'leave the value out if the read returned null',
+    ),
+    ...noteOn(
+      overruled,
+      'a read has a result that nobody wrote beside a value, and its result counts',
+      'if the result only tells of success, call its field success or http_status',
     ),
     ...noteOn(
       endless,

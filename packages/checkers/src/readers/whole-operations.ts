@@ -4,6 +4,7 @@ import { timeIn } from './event.ts';
 import { HistoryFileError } from './problem.ts';
 import { notesOnRows } from './row-notes.ts';
 import { outcomeIn, RowOutcomes } from './row-outcome.ts';
+import { notesOnUnreadAnswer } from './unread-answer.ts';
 import { notesOnUnreadKey } from './unread-key.ts';
 import { type Fields, inputOf, keyOf, kindIn, type Vocabulary } from './vocabulary.ts';
 
@@ -38,7 +39,11 @@ export function wholeOperations(rows: readonly Row[], model: Vocabulary): WholeO
   );
   const plain = withPlainAnswers(rows, model);
   const history = plain.map((row, at) => operationOf(row, at + 1, model, outcomes, isKeyed));
-  const notes = [...notesOnRows(plain, history, model, outcomes), ...notesOnUnreadKey(rows, model)];
+  const notes = [
+    ...notesOnRows(plain, history, model, outcomes),
+    ...notesOnUnreadKey(rows, model),
+    ...notesOnUnreadAnswer(rows, history, model),
+  ];
   const endless = history.filter((_, at) => timeIn(rows[at]?.fields['returnedAt']) === undefined);
   return { history, isKeyed, notes, endless: new Set(endless) };
 }
