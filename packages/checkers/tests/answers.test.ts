@@ -683,3 +683,8 @@ test.each([
 ])('a note points to an answer that is not read: %s', (note, text) => {
   expect(readHistoryFile(text, 'cas-register').notes).toEqual([expect.stringContaining(note)]);
 });
+
+test('an outcome that only single rows have leaves the others as they are', () => {
+  const rows = ['a,put,x,1,ok', 'b,put,x,2,', 'b,put,x,3,', 'a,get,x,1,'];
+  expect(holds(table('client,op,key,value,outcome', ...rows), 'kv')).toBe(false);
+});

@@ -11,7 +11,15 @@ export function unansweredAmong(rows: readonly Fields[]): (fields: Fields) => bo
   const kindsWithStatus = new Set(
     rows.filter((fields) => /^2\d\d\b/.test(textIn(fields, HTTP_STATUS))).map(kindIn),
   );
-  const kindsWithOutcome = new Set(rows.filter(({ outcome }) => isOk(outcome)).map(kindIn));
+  // Where most outcomes are empty, somebody has filled in only the doubtful ones.
+  const kindsWithOutcome = new Set(
+    [...Map.groupBy(rows, kindIn)]
+      .filter(
+        ([, own]) =>
+          own.filter(({ outcome }) => isOk(outcome)).length >= own.filter(lacksOutcome).length,
+      )
+      .map(([kind]) => kind),
+  );
   // Any other number is the limit of the wait.
   const timeouts = new Set(rows.map((fields) => textIn(fields, TIMEOUT)));
   const isFlag = timeouts.size > 1 && timeouts.isSubsetOf(new Set(['', '0', '1']));
@@ -21,9 +29,11 @@ export function unansweredAmong(rows: readonly Fields[]): (fields: Fields) => bo
     // "not found" is an answer, too.
     if ((answer ?? '') !== '' || saysKeyIsMissing(errorIn(fields), fields['key'])) return false;
     return (
-      (kindsWithOutcome.has(kind) && (fields['outcome'] ?? '') === '') ||
+      (kindsWithOutcome.has(kind) && lacksOutcome(fields)) ||
       (isFlag && textIn(fields, TIMEOUT) === '1') ||
       (kindsWithStatus.has(kind) && textIn(fields, HTTP_STATUS) + textIn(fields, SUCCESS) === '')
     );
   };
 }
+
+const lacksOutcome = ({ outcome }: Fields): boolean => (outcome ?? '') === '';
