@@ -688,3 +688,10 @@ test('an outcome that only single rows have leaves the others as they are', () =
   const rows = ['a,put,x,1,ok', 'b,put,x,2,', 'b,put,x,3,', 'a,get,x,1,'];
   expect(holds(table('client,op,key,value,outcome', ...rows), 'kv')).toBe(false);
 });
+
+test('a note says if a table may be cut off before its last answer', () => {
+  const notesOn = (...rows: string[]) =>
+    readHistoryFile(table('client,op,key,value,result', ...rows), 'kv').notes;
+  expect(notesOn('a,put,x,1,ok', 'b,get,x').join()).toContain('line 3 has fewer cells');
+  expect(notesOn('a,get,x', 'b,get,x')).toEqual([]);
+});

@@ -65,7 +65,17 @@ export function readTable(text: string, model: Vocabulary): EventLog | WholeOper
   const unread = model === 'own' ? [] : [...named].flatMap((name) => noteOnColumn(name, rows));
   const isLog = rows.some(({ cells }) => isEntryType(cells['type']?.toLowerCase() ?? ''));
   const read = isLog ? eventsOf(rows, model) : operationsOf(rows, named, model);
-  return { ...read, notes: [...(read.notes ?? []), ...rounded, ...unread] };
+  return { ...read, notes: [...(read.notes ?? []), ...rounded, ...unread, ...noteOnCut(rows)] };
+}
+
+/** Some tools leave out empty cells at the end of a row. If only the last row is short, its logger may have been stopped. */
+function noteOnCut(rows: readonly Row[]): string[] {
+  const widths = rows.map(({ cells }) => Object.keys(cells).length);
+  const last = widths.pop() ?? 0;
+  if (widths.length === 0 || widths.some((width) => width <= last)) return [];
+  return [
+    `line ${rows.at(-1)?.line} has fewer cells than all others, and the missing ones count as empty: remove it if the file is cut off`,
+  ];
 }
 
 /** A read of `NULL` or `None` found nothing, unless a row wrote that text. */
