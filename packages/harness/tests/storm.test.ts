@@ -102,7 +102,7 @@ test('a property or a run that names its set of faults gets no storms', async ()
     const seen = new Set<unknown>();
     const check: Spec['check'] = (_, { drawnUnder }) => void seen.add(drawnUnder?.set);
     await run(durable({ ...more, check }), true, { runs: 30, ...how });
-    return [...seen].toSorted();
+    return [...seen];
   };
   expect(await sets({})).toEqual(['simple', 'storm']);
   expect(await sets({ faultSet: 'swarm' })).toEqual(['swarm']);
@@ -129,6 +129,12 @@ test('storms follow the usual cases, which stay as they are', async () => {
   const [usual, named] = [await run(early, true), await run(early, true, { faultSet: 'simple' })];
   expect(usual?.failure?.text).toContain('(run ');
   expect(usual?.fingerprint).toBe(named?.fingerprint);
+});
+
+test('a checker that gives up on a storm fails nothing', async () => {
+  const check: Spec['check'] = (_, { drawnUnder }) =>
+    drawnUnder?.set === 'storm' ? { verdict: 'unknown', bound: 'steps' } : undefined;
+  expect((await run(durable({ check }), true, { runs: 5 }))?.status).toBe('passed');
 });
 
 test('the faults of a storm are valid, and begin within the case', () => {

@@ -54,6 +54,12 @@ export function failureIn(returned: unknown): string | undefined {
   return finding && `a list with ${finding}`;
 }
 
+/** A result, or a list of them, without the verdicts `unknown`. */
+export function withoutUndecided(returned: unknown): unknown {
+  if (Array.isArray(returned)) return returned.filter((one) => undecided(one) === undefined);
+  return undecided(returned) === undefined ? returned : undefined;
+}
+
 function undecided(returned: unknown): string | undefined {
   return verdictOf(returned) === 'unknown'
     ? `the verdict unknown${reasonIn(Object(returned))}`

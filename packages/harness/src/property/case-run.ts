@@ -5,7 +5,7 @@ import type { Cluster } from '../cluster/cluster.ts';
 import { NO_LAB, type Subject } from '../subject/subject.ts';
 import type { Protocol } from '../contract/contract.ts';
 import { isAssertion } from '../contract/condition.ts';
-import { complaintOf, doubtOf } from '../contract/returned-finding.ts';
+import { complaintOf, doubtOf, withoutUndecided } from '../contract/returned-finding.ts';
 import { culpritIn } from '../contract/verdict-reason.ts';
 
 /** Runs one case from beginning to end. */
@@ -16,6 +16,7 @@ export async function runCase<P extends Protocol>(
 ): Promise<Cluster<P>> {
   const { seed, nodes, network, faults } = scene;
   const { invariants, maxEvents = 20_000, liveness } = spec;
+  const isStorm = scene.drawnUnder?.set === 'storm';
   const cluster = subject.cluster({ seed, nodes, network, faults, invariants, maxEvents });
   await spec.prepare?.(cluster, scene);
   for (const { node, request, atMs } of scene.operations) cluster.request(node, request, { atMs });
@@ -35,12 +36,14 @@ export async function runCase<P extends Protocol>(
           : `${what} (the limit includes ${extraMs} ms for the backlog of a slow link)`,
       cause: () => liveness.cause?.(cluster),
     });
-  } else if (scene.drawnUnder?.set === 'storm') {
+  } else if (isStorm) {
     // Nearly every storm leaves a crash that waits for a handler. It would meet the requests of `check`.
     resumeAll(cluster, faults);
   }
   try {
-    const returned = await spec.check?.(cluster, scene);
+    const result = await spec.check?.(cluster, scene);
+    // A storm leaves many requests without an answer, which may use up a checker's budget.
+    const returned = isStorm ? withoutUndecided(result) : result;
     const complaint = complaintOf(returned) ?? doubtOf(returned);
     if (complaint !== undefined) {
       const culprit = culpritIn(returned, cluster.operations);

@@ -28,7 +28,7 @@ export async function checkStorms<P extends Protocol>(
   let finished = 0;
   const run = async (scene: SceneCase<P>): Promise<void> => {
     try {
-      await session.attempt(() => runCase(spec, subject, scene).then(() => {}));
+      await session.attempt(async () => void (await runCase(spec, subject, scene)));
       finished += 1;
     } catch (thrown) {
       if (!isTooLong(thrown)) throw thrown;
