@@ -1,5 +1,11 @@
 // The tests of an engineer's own protocol seldom name their evidence. The report has to find it.
-import { checkIsolation, checkLinearizability, type History, register } from '@netsplit/checkers';
+import {
+  checkIsolation,
+  checkLinearizability,
+  historyOfRequests,
+  type History,
+  register,
+} from '@netsplit/checkers';
 import { Node } from '@netsplit/simulator/node';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -237,6 +243,19 @@ test('the report of a loop has the step that closes it', async () => {
   expect(report).toContain('isOn true → false');
 });
 
+test('historyOfRequests gives a checker the requests of a test, also those without an answer', async () => {
+  const checked = (isCrashed: boolean) =>
+    example(async (cluster) => {
+      if (isCrashed) cluster.crash('s1');
+      cluster.request('s1', { kind: 'write', value: 7 }, { atMs: 1 });
+      cluster.request('s2', { kind: 'read' }, { atMs: 2 });
+      await cluster.runFor(10);
+      return checkLinearizability(historyOfRequests(cluster.operations) as never, register());
+    });
+  expect(await reportOf(checked(false), Forgetful)).toContain('while the state is 7');
+  expect(await reportOf(checked(true), Forgetful)).toBe('passed');
+});
+
 /** Takes the lead or answers soon, and then ticks until the end. */
 class Ambitious extends Node<
   never,
@@ -275,7 +294,7 @@ const ofAmbitious = (rules: Pick<Parameters<typeof clusterProperty>[0], 'check' 
       }),
       ...rules,
     }),
-    Ambitious as never,
+    Ambitious,
   );
 
 const BOTH_LEADERS =

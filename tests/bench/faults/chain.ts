@@ -1,9 +1,8 @@
 // Chain replication on three fixed replicas: writes go to the head, and reads to the tail.
-import { checkLinearizability, keyed, register } from '@netsplit/checkers';
+import { checkLinearizability, historyOfRequests, keyed, register } from '@netsplit/checkers';
 import { clusterProperty, type Protocol, requests, scene, subjectOf } from '@netsplit/harness';
 import { Node, type NodeId } from '@netsplit/simulator/node';
 import fc from 'fast-check';
-import { historyOf } from './history.ts';
 import type { Specimen } from './specimen.ts';
 import { load, save } from './storage.ts';
 
@@ -124,6 +123,7 @@ export const chain: Specimen<Mistake> = {
       withinMs: 10_000,
       goal: ({ operations }) => operations.every((one) => one.answered || one.abandoned),
     },
-    check: ({ operations }) => checkLinearizability(historyOf(operations), keyed(register())),
+    check: ({ operations }) =>
+      checkLinearizability(historyOfRequests(operations), keyed(register())),
   }),
 };

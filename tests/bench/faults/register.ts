@@ -1,9 +1,13 @@
 // A register on three replicas, after Attiya, Bar-Noy and Dolev.
-import { checkLinearizability, register as model, type RegisterInput } from '@netsplit/checkers';
+import {
+  checkLinearizability,
+  historyOfRequests,
+  register as model,
+  type RegisterInput,
+} from '@netsplit/checkers';
 import { clusterProperty, type Protocol, requests, scene, subjectOf } from '@netsplit/harness';
 import { Node, type NodeId } from '@netsplit/simulator/node';
 import fc from 'fast-check';
-import { historyOf } from './history.ts';
 import type { Specimen } from './specimen.ts';
 
 const MISTAKES = [
@@ -123,6 +127,6 @@ export const register: Specimen<Mistake> = {
       nodes: { client: 3, replica: 3 },
       workload: requests<Register>({ to: 'client', request }),
     }),
-    check: ({ operations }) => checkLinearizability(historyOf(operations), model()),
+    check: ({ operations }) => checkLinearizability(historyOfRequests(operations), model()),
   }),
 };

@@ -59,6 +59,40 @@ export function historyOfClients(
   );
 }
 
+/** A request of a test, as `cluster.operations` lists it. */
+export interface TestRequest {
+  readonly id: string;
+  readonly node: string;
+  readonly request: unknown;
+  readonly response?: unknown;
+  readonly invokedAtMs: number;
+  readonly answeredAtMs?: number;
+}
+
+/**
+ * Returns the history of a test's requests (`cluster.operations`), in virtual microseconds. The process is the node that was asked;
+ * requests that overlap there belong to several processes. A request without an answer has the outcome `info`.
+ *
+ * @param meaning default: requests are the model's inputs, and responses its outputs
+ * @throws {HistoryFileError} for a request that `meaning` calls wrong
+ */
+export function historyOfRequests<Asked extends TestRequest>(
+  requests: readonly Asked[],
+): History<Asked['request'], Asked['response']>;
+export function historyOfRequests(requests: readonly TestRequest[], meaning: Meaning): History;
+export function historyOfRequests(
+  requests: readonly TestRequest[],
+  meaning: Meaning = UNTRANSLATED,
+): History {
+  const operations = requests.flatMap((one) => {
+    const { id, node, request, response, invokedAtMs, answeredAtMs } = one;
+    const course: Course = { id, client: undefined, node, request, invokedAt: toUs(invokedAtMs) };
+    if (answeredAtMs !== undefined) course.answer = { response, returnedAt: toUs(answeredAtMs) };
+    return operationOf(course, meaning);
+  });
+  return inLanes(operations);
+}
+
 const UNTRANSLATED: Meaning = {
   input: (input) => ({ input }),
   output: (_input, response) => response,
