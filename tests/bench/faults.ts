@@ -46,7 +46,9 @@ async function failingSeeds(
 ): Promise<number> {
   const faultSet = set === 'default' ? undefined : (set as FaultSetName);
   const run = { tests: [specimen.property], subject: specimen.subject(mistake), faultSet };
-  const effort = { runs: sized(100, 2), twice: false, briefAboveEvents: 0 };
+  // The default runs 100 cases and 100 storms, so a named set gets as many cases.
+  const runs = sized(faultSet === undefined ? 100 : 200, 2);
+  const effort = { runs, twice: false, briefAboveEvents: 0 };
   let failing = 0;
   for (let seed = 1; seed <= seeds; seed++) {
     const [result] = await runTests({ ...run, ...effort, seed });
@@ -66,5 +68,5 @@ for (const specimen of SPECIMENS) {
   }
 }
 const sums = sets.map((_, at) => rows.reduce((sum, row) => sum + Number(row[at + 2]), 0));
-console.log(`Failing seeds of ${seeds}, each with 100 cases; the default adds 100 storms\n`);
+console.log(`Failing seeds of ${seeds}, each with 200 cases; half of the default's are storms\n`);
 console.log(table(['protocol', 'mistake', ...sets], [...rows, ['all', '', ...sums]]));
