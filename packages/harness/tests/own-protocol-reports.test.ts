@@ -250,7 +250,7 @@ test('historyOfRequests gives a checker the requests of a test, also those witho
       cluster.request('s1', { kind: 'write', value: 7 }, { atMs: 1 });
       cluster.request('s2', { kind: 'read' }, { atMs: 2 });
       await cluster.runFor(10);
-      return checkLinearizability(historyOfRequests(cluster.operations) as never, register());
+      return checkLinearizability(historyOfRequests(cluster.operations), register());
     });
   expect(await reportOf(checked(false), Forgetful)).toContain('while the state is 7');
   expect(await reportOf(checked(true), Forgetful)).toBe('passed');

@@ -76,10 +76,6 @@ export interface TestRequest {
  * @param meaning default: requests are the model's inputs, and responses its outputs
  * @throws {HistoryFileError} for a request that `meaning` calls wrong
  */
-export function historyOfRequests<Asked extends TestRequest>(
-  requests: readonly Asked[],
-): History<Asked['request'], Asked['response']>;
-export function historyOfRequests(requests: readonly TestRequest[], meaning: Meaning): History;
 export function historyOfRequests(
   requests: readonly TestRequest[],
   meaning: Meaning = UNTRANSLATED,
