@@ -131,6 +131,15 @@ export class BroadcastLog {
     }
   }
 
+  /** How often a node has delivered a text in its present life, and how often that text was broadcast. */
+  timesOf(node: NodeId, text: string): { deliveries: number; broadcasts: number } {
+    const process = nameOfLife(node, this.#lives.get(node) ?? 1);
+    return {
+      deliveries: this.#deliveries.get(`${process} ${nameOf(text)}`) ?? 0,
+      broadcasts: this.#broadcasts.get(nameOf(text)) ?? 0,
+    };
+  }
+
   #push(event: BroadcastEvent, act: GroupAct): void {
     this.events.push(event);
     this.acts.push(act);
@@ -151,6 +160,12 @@ function nameOf(text: string): string {
   return `"${text}"`;
 }
 
+export const SOME_ARE_KNOWN =
+  'One message may bring new texts and known ones. Ask keep(texts, text) for each: some and find stop at the first new text. Deliver only the new ones, and pass only these on.';
+
+const SOURCE_AND_NUMBER =
+  'Two broadcasts of one text are told apart by source and number, and a node that comes back must not use the numbers of its earlier life.';
+
 export const deliversOnceWhatWasBroadcast = invariant<TreeBroadcast>(
   'a node delivers each text once, and only what was broadcast',
   (report, cluster) => {
@@ -159,15 +174,24 @@ export const deliversOnceWhatWasBroadcast = invariant<TreeBroadcast>(
       log.add(act);
       if (act.kind !== 'output') return;
       const run = log.run(cluster);
-      for (const check of [checkNoCreation, checkNoDuplication]) {
-        const verdict = check(run);
-        if (verdict.verdict === 'violated') report(verdict.why);
-      }
+      const creation = checkNoCreation(run);
+      if (creation.verdict === 'violated') return report(creation.why);
+      const duplication = checkNoDuplication(run);
+      if (duplication.verdict !== 'violated') return;
+      // The checker sees only one broadcast of a text, so it says "twice" for any delivery too many.
+      const { deliveries, broadcasts } = log.timesOf(act.node, act.data.text);
+      const inThisEvent = cluster.outputs('delivered').filter(({ event }) => event === act.event);
+      report(
+        broadcasts === 1
+          ? duplication.why
+          : `${act.node} delivered "${act.data.text}" ${deliveries} times, and it was broadcast ${broadcasts} times`,
+        undefined,
+        inThisEvent.length > 1 ? `${SOME_ARE_KNOWN} ${SOURCE_AND_NUMBER}` : undefined,
+      );
     };
   },
   {
-    advice:
-      'Ask keep(texts, text) before you deliver: it says whether the text is new. Two broadcasts of one text are told apart by source and number, and a node that comes back must not use the numbers of its earlier life.',
+    advice: `Ask keep(texts, text) before you deliver: it says whether the text is new. ${SOURCE_AND_NUMBER}`,
   },
 );
 

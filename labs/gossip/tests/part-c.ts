@@ -10,6 +10,7 @@ import {
   nodes,
   NODES,
   reached,
+  SOME_ARE_KNOWN,
 } from './broadcasts.ts';
 import type { Group } from './broadcasts.ts';
 import { deliversOnceWhatWasBroadcast, readsTellWhatWasDelivered } from './broadcasts.ts';
@@ -236,10 +237,7 @@ const deliversNothingTwice = invariant<TreeBroadcast>(
         );
     };
   },
-  {
-    advice:
-      'One message may bring new texts and known ones. Ask keep(texts, text) for each: some and find stop at the first new text. Deliver only the new ones, and pass only these on.',
-  },
+  { advice: SOME_ARE_KNOWN },
 );
 
 /** A cluster that has delivered a first text, and whose tree has settled. */

@@ -34,6 +34,32 @@ function learnedAgain(node: NodeId, rumour: string, event: number): string {
 const KEEP_THE_CYCLE =
   'Keep with each rumour the cycle in which you learned it, by your own clock, and never change it. Compare it with the cycle that the message carries: a late message is of an earlier cycle than the present one.';
 
+/** What the cycles of a wrong answer show: that of the contact, that of the answer, and that in which the site learned the rumour. */
+function whyWrongAnswer(
+  contact: number,
+  present: number,
+  since: number,
+): { readonly sentence: string; readonly advice: string } {
+  if (since === contact && contact === present) {
+    return {
+      sentence: ', so only after that cycle had begun',
+      advice:
+        'A site knew a rumour only if it learned it in an earlier cycle than that of the contact: compare with <, not with <=. It is not enough that the site knows the rumour now. Keep with each rumour the cycle in which you learned it, by your own clock.',
+    };
+  }
+  if (contact >= present || !Number.isFinite(since))
+    return { sentence: '', advice: KEEP_THE_CYCLE };
+  const sentence = `. The contact was late: it came in cycle ${present}`;
+  if (since < contact) return { sentence, advice: KEEP_THE_CYCLE };
+  return {
+    sentence,
+    advice:
+      since < present
+        ? `That answer is right for cycle ${present}, but the contact asks about cycle ${contact}. The site knew the rumour only if it learned it before message.cycle: do not compare with the present cycle. A site learns a rumour in the cycle of its own clock, not in that of the message that brings it.`
+        : `The answer is true only if the site learned the rumour before cycle ${contact}, not if it learned it later. ${KEEP_THE_CYCLE}`,
+  };
+}
+
 /** A site's answers must agree with the cycle in which it heard the rumour. */
 export const feedbackIsOfTheCyclesStart = invariant<Gossip>(
   'a contact is answered with whether the site knew the rumour when the cycle began',
@@ -55,12 +81,13 @@ export const feedbackIsOfTheCyclesStart = invariant<Gossip>(
         ? `it learned it in cycle ${since}`
         : 'it has not learned it';
       const tired = tiredAt.get(`${act.node} ${rumour}`);
+      const { sentence, advice } = whyWrongAnswer(cycle, cycleAt(act.atMs), since);
       report(
-        `${act.node} answered that it ${knew ? 'knew' : 'did not know'} "${rumour}" when cycle ${cycle} began: ${truth}`,
+        `${act.node} answered that it ${knew ? 'knew' : 'did not know'} "${rumour}" when cycle ${cycle} began: ${truth}${sentence}`,
         undefined,
         tired === undefined
-          ? undefined
-          : `${KEEP_THE_CYCLE} ${act.node} lost interest at #${tired}: that changes nothing about its answers.`,
+          ? advice
+          : `${advice} ${act.node} lost interest at #${tired}: that changes nothing about its answers.`,
       );
     };
   },

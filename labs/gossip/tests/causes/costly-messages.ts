@@ -1,9 +1,10 @@
 // Part C: says what makes a message long, and what makes a node talk without news. Only the text of a failure depends on this.
 
-import type { SentAct } from '@netsplit/harness';
+import type { OutputAct, SentAct } from '@netsplit/harness';
 import type { TreeBroadcast } from '../../contract.ts';
 import type { Group } from '../broadcasts.ts';
 import { textsIn } from './needless-messages.ts';
+import { ASK_AGAIN } from './unasked-text.ts';
 
 type Sent = SentAct<TreeBroadcast>;
 
@@ -12,11 +13,33 @@ interface Cause {
   readonly advice: string;
 }
 
+/** Twice the time that a repair needs. */
+const OVERDUE_MS = 10_000;
+
+/** The first delivery of each old text that the sender of a message lacked. */
+function longMissing(
+  cluster: Group,
+  { node, event, atMs }: Sent,
+): OutputAct<TreeBroadcast, 'delivered'>[] {
+  const before = cluster.outputs('delivered').filter((act) => act.event <= event);
+  return [...Map.groupBy(before, ({ data }) => data.text).values()]
+    .filter((deliveries) => deliveries.every((act) => act.node !== node))
+    .flatMap((deliveries) => deliveries.slice(0, 1))
+    .filter((first) => first.atMs < atMs - OVERDUE_MS);
+}
+
 export function whyLong(cluster: Group, longest: Sent): Cause {
   const { node, to, event, message } = longest;
   const named = `The longest, from ${node} to ${to} at #${event},`;
   const texts = textsIn(message);
   if (texts.size === 0) {
+    const [oldest, ...others] = longMissing(cluster, longest);
+    if (oldest !== undefined) {
+      return {
+        sentence: `${named} has no text. ${node} then lacked "${oldest.data.text}", which ${oldest.node} had delivered ${Math.round(longest.atMs - oldest.atMs)} ms before${others.length === 0 ? '' : `, and ${others.length} more of the texts older than ${OVERDUE_MS} ms`}`,
+        advice: `Each text that a node lacks leaves a gap, and each gap adds a range to its digest. So first find out why ${node} does not fetch that text. ${ASK_AGAIN} After a graft, set the timer again for the other neighbours that have announced texts.`,
+      };
+    }
     return {
       sentence: `${named} has no text`,
       advice:

@@ -4,6 +4,7 @@
 import type { DeliveredAct, OutputAct, StallCause } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { TreeBroadcast } from '../../contract.ts';
+import { neighboursOf } from '../../given.ts';
 import { LINK_MS, reached, type Group } from '../broadcasts.ts';
 import { noTimerAtAll } from './stopped-timer.ts';
 import { ASK_AGAIN, mayAskAfter } from './unasked-text.ts';
@@ -64,11 +65,14 @@ export function whyMissing(
     const stopped = noTimerAtAll(cluster);
     if (stopped !== undefined)
       return { at: last, ...stopped, sentence: `${sentence}. ${stopped.sentence}` };
+    const advice =
+      'A node can only ask for a text that it has heard of. Send a digest of all your texts on the links outside the tree, and to each neighbour in turn even without news. No single node may lie on all paths.';
+    const silent = silentNeighbour(cluster, among, missing, withinMs);
+    if (silent === undefined) return { sentence, at: last, advice };
     return {
-      sentence,
-      at: last,
-      advice:
-        'A node can only ask for a text that it has heard of. Send a digest of all your texts on the links outside the tree, and to each neighbour in turn even without news. No single node may lie on all paths.',
+      sentence: `${sentence}. ${silent.sentence}`,
+      at: silent.at,
+      advice: `${silent.advice} ${advice}`,
     };
   }
   const question = cluster
@@ -91,6 +95,32 @@ export function whyMissing(
     at: question,
     advice: `Look at that message. If it is a graft, it must say what ${question.from} lacks: by the digest of ${question.from} itself, not by the one that it got. ${question.node} must answer with all texts that ${question.from} lacks, also those from other sources. If it is no graft, ${question.from} has not asked: check that digests show all texts, and that the graft timer is set again for each new gap.`,
   };
+}
+
+/** A node that has the text and a running timer has sent nothing to a neighbour that lacks the text. */
+function silentNeighbour(
+  cluster: Group,
+  among: readonly NodeId[],
+  missing: readonly NodeId[],
+  withinMs: number,
+): Cause | undefined {
+  const lately = cluster.acts.filter(({ atMs }) => atMs > cluster.nowMs - withinMs);
+  for (const node of among.filter((one) => !missing.includes(one))) {
+    const own = lately.filter((act) => act.node === node);
+    const timers = own.filter(({ kind }) => kind === 'timer');
+    const receivers = [...new Set(own.flatMap((act) => (act.kind === 'sent' ? [act.to] : [])))];
+    const peers = cluster.nodes.filter((other) => other !== node);
+    const neighbours = neighboursOf(node, peers);
+    const left = neighbours.find((one) => missing.includes(one) && !receivers.includes(one));
+    if (left === undefined || timers.length < neighbours.length) continue;
+    return {
+      sentence: `${node} has it, and is a neighbour of ${left}. In the last ${withinMs} ms its timers fired ${timers.length} times, and it sent ${receivers.length === 0 ? 'nothing' : `only to ${listOf(receivers)}`}`,
+      at: timers.at(-1),
+      advice:
+        'Move on to the next neighbour each second, and begin again after the last one. The links of the tree have their turn, too.',
+    };
+  }
+  return undefined;
 }
 
 /** Finds the link that brought the `earlier` text after a repair, and that `text` did not take. */

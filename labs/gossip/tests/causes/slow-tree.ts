@@ -70,7 +70,8 @@ export function whySlow(cluster: Group, limits: Limits): Cause | undefined {
     heldBatch(hops, limits.medianMs) ??
     skippedText(hops) ??
     earlyGraft(hops) ??
-    silentSource(cluster, hops, limits.medianMs)
+    silentSource(cluster, hops, limits.medianMs) ??
+    lostLink(cluster, hops)
   );
 }
 
@@ -228,6 +229,34 @@ function silentSource(cluster: Group, hops: readonly Hop[], limitMs: number): Ca
         'If texts wait for a batch, check that each batch sets its timer. Reset any flag for that timer each time it fires, even if the batch was empty. Otherwise the node has no link of the tree left: keep the link by which a text came first.',
     }
   );
+}
+
+/** A link of the first tree carried no copy, and the first text of the load did not take it. Both texts have the same source. */
+function lostLink(cluster: Group, hops: readonly Hop[]): Cause | undefined {
+  const firsts = cluster.delivered(({ message }) =>
+    JSON.stringify(message).includes('"the first"'),
+  );
+  const pushes = hops.filter(({ text, isAnswer }) => text === '"text 1"' && !isAnswer);
+  for (const link of firsts) {
+    const { from, node } = link;
+    const isOnLink = (...ends: string[]): boolean => ends.includes(from) && ends.includes(node);
+    const own = pushes.filter(({ act }) => act.node === from);
+    const [hop] = own;
+    if (hop === undefined || own.some(({ act }) => act.to === node)) continue;
+    const isOfTheTree = cluster
+      .outputs('delivered')
+      .some(({ event, data }) => event === link.event && data.text === 'the first');
+    const mayHaveHadACopy =
+      firsts.some((one) => one !== link && isOnLink(one.from, one.node)) ||
+      hops.some(({ act }) => act.event <= hop.act.event && isOnLink(act.node, act.to));
+    if (!isOfTheTree || mayHaveHadACopy) continue;
+    return {
+      sentence: `${node} got "the first" from ${from} (#${link.event}), and no other text took that link. But ${from} then sent "text 1" on to ${hop.act.to}, and not to ${node}`,
+      at: hop.act,
+      advice: `${from} has left a link out that the tree needs. Only a copy of a text prunes a link: a new text does not, and neither does a digest. Look where ${from} removes ${node} from its links, and whether one case of a switch runs on into the next.`,
+    };
+  }
+  return undefined;
 }
 
 /** Texts wait for each other and none is sent twice, but few share a message. */

@@ -3,6 +3,7 @@
 import { labTest, type Subject } from '@netsplit/harness';
 import type { Gossip } from '../../contract.ts';
 import type { Manner } from '../../given.ts';
+import { whyOtherOdds } from '../causes/wrong-odds.ts';
 import { TICKS_PER_CYCLE } from '../idle-ticks.ts';
 import { cycles, isRumour, mannerText, sites } from '../sites.ts';
 import { type Contact, expectLongInterests } from './long-interests.ts';
@@ -41,8 +42,9 @@ async function throwCoins(
   subject: Subject<Gossip>,
   seed: number,
   { k, count, judged }: (typeof COINS)[number],
-  { counts, isLost, which }: Contact,
+  contact: Contact,
 ): Promise<void> {
+  const { counts, isLost, which } = contact;
   const manner: Manner = { counts, by: 'coin', k };
   const cluster = sites(subject, count, {
     seed,
@@ -66,9 +68,13 @@ async function throwCoins(
   const throws = made.reduce((sum, own) => sum + Math.min(own, judged), 0);
   const ends = made.filter((own) => own <= judged).length;
   const expected = throws / k;
+  if (Math.abs(ends - expected) <= DEVIATIONS * Math.sqrt(expected * (1 - 1 / k))) return;
+  const passed = CONTACTS.slice(0, CONTACTS.indexOf(contact));
+  const { sentence, at, advice } = whyOtherOdds(cluster, { k, throws, ends }, passed.at(-1));
   cluster.expect(
-    Math.abs(ends - expected) <= DEVIATIONS * Math.sqrt(expected * (1 - 1 / k)),
-    `of ${throws} ${which}, ${ends} ended the interest (${mannerText(manner)}): ${k === 1 ? 'all' : `about ${Math.round(expected)}`} should`,
-    ends > expected ? cluster.outputs('tired')[0] : contacts.at(-1),
+    false,
+    `of ${throws} ${which}, ${ends} ended the interest (${mannerText(manner)}): ${k === 1 ? 'all' : `about ${Math.round(expected)}`} should. ${sentence}`,
+    at,
+    advice,
   );
 }

@@ -119,13 +119,14 @@ function expectAllAnswered(cluster: Sites, manner: Manner): void {
     const { node, from, message } = contact;
     const answer = cluster.need(
       cluster.sent(isFeedback).find(({ event }) => event === contact.event),
-      `${node} did not answer a contact of ${from} at once (${mannerText(manner)})`,
+      `${node} did not answer a contact of ${from} at once (${mannerText(manner)}): it was sent in cycle ${message.cycle}, and came in cycle ${cycleAt(contact.atMs)}`,
       contact,
     );
     cluster.expect(
       answer.message.cycle === message.cycle,
       `${node} got a contact of cycle ${message.cycle}, and its feedback names cycle ${answer.message.cycle}: ${from} takes it for the answer to another contact`,
       answer,
+      'Copy message.cycle into the feedback. The present cycle is the same only if the contact is not late.',
     );
     cluster.expect(
       learnings(cluster).some((one) => one.node === node && one.event <= contact.event),

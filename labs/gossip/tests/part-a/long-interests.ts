@@ -57,6 +57,12 @@ async function findALongInterest(
     if (most > limit) return;
     const interests = 2 * rumours * rounds;
     cluster.expect(
+      made.some((contacts) => contacts !== k),
+      `each of ${made.length} interests in a rumour lasted for exactly ${k} ${which} (${mannerText(manner)}), as with a counter`,
+      cluster.outputs('tired').at(-1),
+      'Only manner.by decides between counter and coin, whichever contacts count. With a coin, only this.random.chance(1 / k) ends the interest.',
+    );
+    cluster.expect(
       round < rounds,
       `of ${interests} interests in a rumour, none lasted for more than ${most} ${which} (${mannerText(manner)}): about ${Math.round(interests * (1 - 1 / k) ** most)} should`,
       cluster.outputs('tired').at(-1),
