@@ -1077,9 +1077,14 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
     ['broadcaster.ts', '{ text } of news', '{ text } of texts'],
   ],
   [
-    'grafts that stop and leave gaps',
+    'gaps that no graft fills',
     'C7',
-    /then lacked "text \d+".*each gap adds a range.*After a graft, set the timer again/,
+    /then lacked "text \d+".*each gap adds a range.*does not fetch that text/,
+    [
+      'broadcaster.ts',
+      'this.push(news, from);',
+      'if (this.now() < 30_000 || this.broadcasts % 2 === 0 || from !== this.id) $&',
+    ],
     ['broadcaster.ts', 'this.hearOf(message.digest, from);', 'if (this.now() < 30_000) $&'],
   ],
   [
@@ -1093,6 +1098,16 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
     'C4',
     /its timers fired \d+ times, and it sent nothing.*begin again after the last one/,
     ['broadcaster.ts', 'this.turn % this.neighbours.length', 'this.turn'],
+  ],
+  [
+    'a write over a dormant certificate without an output',
+    'B7',
+    /s1 answered that write.*call output\('changed', …\)/,
+    [
+      'replica.ts',
+      "this.keep({ kind: 'item'",
+      "if (this.dormant.has(request.key)) this.entries.set(request.key, { kind: 'item', key: request.key, value: request.value, stamp }); else $&",
+    ],
   ],
   [
     'a site that pulls and sends no wanted entries',
@@ -1149,6 +1164,8 @@ it.each([
   ['D20', 'an-old-transfer-clears-the-number', /forget its number only when you join/],
   ['A12', 'a-coin-with-a-hundred-contacts', /more than 100 contacts.*Set no limit/],
   ['B21', 'an-awakening-rounds-its-activation', /Do not round it to the start of a cycle/],
+  ['C21', 'a-text-is-trimmed', /delivered "milk", which no node broadcast.*exactly as it came/],
+  ['C21', 'a-thrifty-node-ignores-the-empty-text', /"" has not reached b2, b3.*may be empty/],
   ['A10', 'never-tells-the-last-peer', /^s1's timer.*s1 has 3 peers/],
 ])('%s leads to the cause of the mutant %s', async (id, mutant, said) => {
   const labDir = join(import.meta.dirname, '../../labs/gossip');

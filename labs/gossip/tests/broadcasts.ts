@@ -20,6 +20,10 @@ export type GroupAct = Act<TreeBroadcast>;
 export const NODES = 25;
 export const LINK_MS = 100;
 
+/** Role → its class. */
+export const CLASSES = { broadcaster: 'Broadcaster', thrifty: 'ThriftyBroadcaster' } as const;
+export type Role = keyof typeof CLASSES;
+
 /** A cluster of nodes `b1`, `b2` and so on. By default a message takes 100 ms. */
 export function nodes(
   subject: Subject<TreeBroadcast>,

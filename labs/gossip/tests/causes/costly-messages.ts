@@ -37,7 +37,7 @@ export function whyLong(cluster: Group, longest: Sent): Cause {
     if (oldest !== undefined) {
       return {
         sentence: `${named} has no text. ${node} then lacked "${oldest.data.text}", which ${oldest.node} had delivered ${Math.round(longest.atMs - oldest.atMs)} ms before${others.length === 0 ? '' : `, and ${others.length} more of the texts older than ${OVERDUE_MS} ms`}`,
-        advice: `Each text that a node lacks leaves a gap, and each gap adds a range to its digest. So first find out why ${node} does not fetch that text. ${ASK_AGAIN} After a graft, set the timer again for the other neighbours that have announced texts.`,
+        advice: `Each text that a node lacks leaves a gap, and each gap adds a range to its digest. So first find out why ${node} does not fetch that text. ${ASK_AGAIN} After a graft, set the timer again for the other neighbours that have announced texts. The answer to a graft must have all texts that the digest lacks, also those in a gap.`,
       };
     }
     return {

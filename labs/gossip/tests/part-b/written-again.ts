@@ -27,10 +27,19 @@ export async function writeOverADormantCertificate(
     cluster.request('s3', write('tea', 'green'));
     cluster.request('s1', remove('tea'), { atMs: cycles(0.5) });
     await cluster.runFor(ACTIVE_MS + cycles(3.5));
-    cluster.request(writer, write('tea', 'black'));
+    const written = cluster.request(writer, write('tea', 'black'));
     await cluster.runUntil(() => lastChange(cluster, 's1', 'tea')?.data.value === 'black', {
       withinMs: cycles(40),
       what: `s1 has the "tea" that ${writer} wrote while its certificate was dormant`,
+      cause: () =>
+        written.answered && lastChange(cluster, writer, 'tea')?.data.value !== 'black'
+          ? {
+              sentence: `${writer} answered that write, and its last output of "tea" is not the new value`,
+              at: written,
+              advice:
+                "A write replaces a dormant certificate like any other entry. Drop the certificate, keep the item, and call output('changed', …).",
+            }
+          : undefined,
     });
     const taken = lastChange(cluster, 's1', 'tea');
     // s1 only sees the digests of s3, so s3 keeps its old item.

@@ -2,8 +2,16 @@
 
 import { labTest, type Subject } from '@netsplit/harness';
 import type { TreeBroadcast } from '../../contract.ts';
-import { broadcast, nodes, reached, readsTellWhatWasDelivered } from '../broadcasts.ts';
+import {
+  broadcast,
+  CLASSES,
+  nodes,
+  reached,
+  readsTellWhatWasDelivered,
+  type Role,
+} from '../broadcasts.ts';
 import { FIRST_TEXT_AT_MS } from './first-text.ts';
+import { broadcastUnusualTexts } from './unusual-texts.ts';
 
 const GROUP = 3;
 const TIMES = 3;
@@ -11,8 +19,6 @@ const TIMES = 3;
 const CAUGHT_UP_MS = 60_000;
 /** Each batch has left by then. */
 const CUT_MS = 5000;
-
-const CLASSES = { broadcaster: 'Broadcaster', thrifty: 'ThriftyBroadcaster' } as const;
 
 export const equalTexts = labTest<TreeBroadcast>({
   id: 'C21',
@@ -23,13 +29,14 @@ export const equalTexts = labTest<TreeBroadcast>({
   run: async (subject, { seed }) => {
     for (const role of ['broadcaster', 'thrifty'] as const) {
       for (const isCut of [false, true]) await repeatWords(subject, { seed, role, isCut });
+      await broadcastUnusualTexts(subject, seed, role);
     }
   },
 });
 
 async function repeatWords(
   subject: Subject<TreeBroadcast>,
-  { seed, role, isCut }: { seed: number; role: keyof typeof CLASSES; isCut: boolean },
+  { seed, role, isCut }: { seed: number; role: Role; isCut: boolean },
 ): Promise<void> {
   const cluster = nodes(subject, GROUP, { seed, role, invariants: [readsTellWhatWasDelivered] });
   await cluster.runFor(FIRST_TEXT_AT_MS);

@@ -2,7 +2,7 @@
 
 import { labTest, type Subject } from '@netsplit/harness';
 import type { TreeBroadcast } from '../../contract.ts';
-import { broadcast, nodes, reached, type Group } from '../broadcasts.ts';
+import { broadcast, CLASSES, nodes, reached, type Group, type Role } from '../broadcasts.ts';
 import { whyLost } from '../causes/lost-text.ts';
 import { fetchAnEarlierText } from './earlier-text.ts';
 
@@ -17,17 +17,7 @@ export const shortLives = labTest<TreeBroadcast>({
   reading: { work: 'leitao-2007', section: 'Dynamic Membership' },
   guide: 'First make C1 pass. Then give each life of a node a source of its own, in onStart.',
   run: async (subject, { seed }) => {
-    const cluster = nodes(subject, 2, { seed, network: { delayMs: 10 } });
-    for (let life = 1; life <= LIVES; life++) {
-      const text = `of life ${life}`;
-      broadcast(cluster, 'b1', text);
-      await cluster.runUntil(() => reached(cluster, text).includes('b2'), {
-        withinMs: CAUGHT_UP_MS,
-        what: `b2 delivers the text that b1 broadcasts in its life ${life}`,
-        cause: () => (life === 1 ? undefined : whyLost(cluster, text)),
-      });
-      await restartB1(cluster);
-    }
+    await broadcastInEachLife(subject, seed, 'broadcaster');
     await fetchAnEarlierText(subject, seed, {
       happen: restartB1,
       story: 'came back from a crash',
@@ -35,8 +25,27 @@ export const shortLives = labTest<TreeBroadcast>({
         'Keep announcing, asking for and handing out the texts of every source, also when you know a later life of its node.',
     });
     await tellSimilarNamesApart(subject, seed);
+    await broadcastInEachLife(subject, seed, 'thrifty');
   },
 });
+
+async function broadcastInEachLife(
+  subject: Subject<TreeBroadcast>,
+  seed: number,
+  role: Role,
+): Promise<void> {
+  const cluster = nodes(subject, 2, { seed, role, network: { delayMs: 10 } });
+  for (let life = 1; life <= LIVES; life++) {
+    const text = `of life ${life}`;
+    broadcast(cluster, 'b1', text);
+    await cluster.runUntil(() => reached(cluster, text).includes('b2'), {
+      withinMs: CAUGHT_UP_MS,
+      what: `b2 delivers the text that b1, a ${CLASSES[role]}, broadcasts in its life ${life}`,
+      cause: () => (life === 1 ? undefined : whyLost(cluster, text)),
+    });
+    await restartB1(cluster);
+  }
+}
 
 async function restartB1(cluster: Group): Promise<void> {
   cluster.crash('b1');
