@@ -20,6 +20,7 @@ import {
 import { A_DEADLINE_PASSES, answersOf, eventsOf, everyRun } from './every-run.ts';
 import { decisionsNameTransactions, whyUndecided } from './causes/missing-decision.ts';
 import { withCauses } from './causes/watched-search.ts';
+import { bridgesALostYes } from './part-a/lost-yes.ts';
 import { commitWithMany } from './part-a/many-participants.ts';
 import { answered, type Asked, crashPoints, ends, isolate, type Run, spread } from './run.ts';
 import { aMessageWasCut, networkFaults, someEnded, unreliable } from './weather.ts';
@@ -114,6 +115,7 @@ export const partA: readonly LabTest[] = [
           break;
         }
       }
+      await bridgesALostYes(subject);
       const cluster = subject.cluster(spec);
       isolate(cluster, 'p2');
       await ends(cluster, begin(cluster), 'aborted', 'p2 never voted');

@@ -4,11 +4,32 @@ import { labTest, type Subject } from '@netsplit/harness';
 import type { Transactions } from '../../contract.ts';
 import { PATIENCE_MS } from '../../given.ts';
 import { TWO_PHASE } from '../../scenarios/clusters.ts';
+import { SHORT_SILENCE_MS } from '../backoff.ts';
 import { ATOMIC_COMMITMENT, begin, settle, twoPhaseRules, untilPrepared } from '../commit-rules.ts';
-import { ends, isolate } from '../run.ts';
+import { ends, isolate, type Run } from '../run.ts';
 
 /** Code that sends on a timer has voted by then, and the coordinator still waits for p3. */
 const VOTE_MS = PATIENCE_MS / 2;
+
+/** p1 misses the request for its vote for a short time. A3 shows that the nodes bridge this in their first transaction. */
+async function staysPatient(cluster: Run, transaction: string, situation: string): Promise<void> {
+  const links: [string, string][] = [['c1', 'p1']];
+  cluster.inject({ kind: 'cut', atMs: cluster.nowMs, links, forMs: SHORT_SILENCE_MS });
+  await ends(
+    cluster,
+    begin(cluster, transaction),
+    'committed',
+    `p1 missed the request for its vote for only ${SHORT_SILENCE_MS} ms. ${situation}`,
+    'The coordinator repeats its request for a vote, and both nodes wait at least PATIENCE_MS. Neither a restart nor a doubt about another transaction changes that.',
+  );
+}
+
+async function staysPatientInDoubt(subject: Subject<Transactions>): Promise<void> {
+  const cluster = subject.cluster({ nodes: TWO_PHASE, invariants: twoPhaseRules });
+  begin(cluster);
+  await untilPrepared(cluster, 'p1');
+  await staysPatient(cluster, 't2', 'p1 was in doubt about t1 when it got its work for t2');
+}
 
 async function commitsAfterARestart(subject: Subject<Transactions>): Promise<void> {
   for (const node of ['c1', 'p1']) {
@@ -24,6 +45,8 @@ async function commitsAfterARestart(subject: Subject<Transactions>): Promise<voi
       `all participants had their work. ${node} had restarted before t2 began`,
       'A restarted node takes new transactions as before. If the journal has no decision for a commit request, the coordinator asks for the votes.',
     );
+    await settle(cluster);
+    await staysPatient(cluster, 't3', `${node} had restarted before t2 began`);
   }
 }
 
@@ -62,5 +85,6 @@ export const nextVote = labTest<Transactions>({
       );
     }
     await commitsAfterARestart(subject);
+    await staysPatientInDoubt(subject);
   },
 });
