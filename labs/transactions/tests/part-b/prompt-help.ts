@@ -3,7 +3,7 @@
 import { labTest, type Subject } from '@netsplit/harness';
 import type { Fault } from '@netsplit/simulator';
 import type { Transactions } from '../../contract.ts';
-import { COORDINATOR, PATIENCE_MS } from '../../given.ts';
+import { COORDINATOR } from '../../given.ts';
 import { nodesOf } from '../../scenarios/clusters.ts';
 import {
   ATOMIC_COMMITMENT as reading,
@@ -15,9 +15,7 @@ import {
   work,
 } from '../commit-rules.ts';
 import { type Run, WITHIN_MS } from '../run.ts';
-
-/** A participant may wait twice PATIENCE_MS, and then for its next retry. */
-const ASKS_WITHIN_MS = 3 * PATIENCE_MS;
+import { ASKS_WITHIN_MS, asksWhileItIsAsked, asksWhileItVotes } from './busy-asker.ts';
 
 /** p1 votes yes, and c1 crashes. p2 has no work yet, and the request for its vote is still under way. */
 async function untilP1Doubts(subject: Subject<Transactions>, voteMs = 2 * WITHIN_MS): Promise<Run> {
@@ -92,5 +90,7 @@ export const promptHelp = labTest<Transactions>({
     await asksInTime(withoutWork, 'yes');
     await asksInTimeAfterARestart(await untilP1Doubts(subject));
     await helpsWithWork(subject, withoutWork);
+    await asksWhileItIsAsked(subject);
+    await asksWhileItVotes(subject);
   },
 });

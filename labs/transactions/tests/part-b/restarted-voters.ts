@@ -4,7 +4,15 @@ import type { Subject } from '@netsplit/harness';
 import type { Transactions } from '../../contract.ts';
 import { PATIENCE_MS } from '../../given.ts';
 import { TWO_PHASE } from '../../scenarios/clusters.ts';
-import { agreement, begin, settle, TO_AGREE, untilPrepared, validity } from '../commit-rules.ts';
+import {
+  agreement,
+  begin,
+  settle,
+  TO_AGREE,
+  untilPrepared,
+  validity,
+  work,
+} from '../commit-rules.ts';
 import { answered, type Run, WITHIN_MS } from '../run.ts';
 
 /** After this time, no earlier message is under way. */
@@ -64,6 +72,11 @@ export async function asksAfterARestart(
     'A participant that finds an open yes in its journal asks the other participants too. A crash erases timers and fields, so onStart has to begin these questions again. It accepts either outcome from them.',
   );
   // The journal must keep an outcome from another participant like one from the coordinator.
+  await restart(cluster, 'p2');
+  // If p2 has not synced that record, the abort of t2 does it.
+  await cluster.runFor(3 * PATIENCE_MS);
+  work(cluster, 'p2', 't2');
+  await cluster.runFor(3 * PATIENCE_MS);
   await restart(cluster, 'p2');
 }
 

@@ -1,8 +1,29 @@
 // Part B. Scenes of B10, in which a participant is in doubt about two transactions, at once or one after the other.
 
 import { PATIENCE_MS } from '../../given.ts';
+import { mentions } from '../causes/mentions.ts';
 import { begin, settle, untilPrepared } from '../commit-rules.ts';
 import { ends, isolate, type Run, WITHIN_MS } from '../run.ts';
+
+/** The helper has aborted the transaction, and p2 still sends it messages about it, without a reply. */
+function silentHelper(cluster: Run, helper: string, transaction: string) {
+  const isRecent = ({ atMs, message }: { readonly atMs: number; readonly message: unknown }) =>
+    atMs > cluster.nowMs - WITHIN_MS / 2 && mentions(message, transaction);
+  const at = cluster
+    .delivered((act) => act.from === 'p2' && act.node === helper && isRecent(act))
+    .at(-1);
+  const replies = cluster.sent((act) => act.node === helper && act.to === 'p2' && isRecent(act));
+  const abort = cluster
+    .outputs('decided')
+    .find(({ node, data }) => node === helper && data?.transaction === transaction);
+  if (at === undefined || abort === undefined || replies.length > 0) return undefined;
+  return {
+    sentence: `${helper} decided ${transaction} in #${abort.event}. It still gets messages of p2 about ${transaction}, the last in #${at.event}, and does not reply`,
+    at,
+    advice:
+      'A participant tells an asker each outcome that it knows, also while it is in doubt about another transaction.',
+  };
+}
 
 /** Only `early` knows the outcome of t1, and only `late` that of t2. */
 export async function doubtsTwice(cluster: Run, early: string, late: string): Promise<void> {
@@ -25,12 +46,14 @@ export async function doubtsTwice(cluster: Run, early: string, late: string): Pr
   await cluster.runUntil(() => decisionOn('t1') !== undefined && decisionOn('t2') !== undefined, {
     withinMs: WITHIN_MS,
     what: "p2 outputs 'decided' for t1 and for t2",
-    cause: () => ({
-      sentence: `c1 crashed while p2 was in doubt about both. ${early} has no work for t1, and ${late} none for t2. ${late} was cut off for ${4 * PATIENCE_MS} ms`,
-      at: decisionOn('t1') ?? decisionOn('t2') ?? votes().at(-1),
-      advice:
-        'A participant asks the others about each transaction that is in doubt. Each needs its own timer for that, and the outcome of one must not stop the questions about another.',
-    }),
+    cause: () =>
+      silentHelper(cluster, early, 't1') ??
+      silentHelper(cluster, late, 't2') ?? {
+        sentence: `c1 crashed while p2 was in doubt about both. ${early} has no work for t1, and ${late} none for t2. ${late} was cut off for ${4 * PATIENCE_MS} ms`,
+        at: decisionOn('t1') ?? decisionOn('t2') ?? votes().at(-1),
+        advice:
+          'A participant asks the others about each transaction that is in doubt. Each needs its own timer for that, and the outcome of one must not stop the questions about another.',
+      },
   });
 }
 
