@@ -136,6 +136,22 @@ async function commitMeetsNewLock(subject: Subject<Transactions>): Promise<void>
   await audit(cluster, 'c3');
 }
 
+async function abortMeetsNewLock(subject: Subject<Transactions>): Promise<void> {
+  const cluster = scene(
+    subject,
+    'c1 was rolled back. Then c2 locked the same rows, committed and crashed. A transaction that aborts removes a lock only if it has its own start timestamp, also in a row that it had locked.',
+  );
+  const slow = await untilLocked(cluster, 'c1', KEYS);
+  pause(cluster, 'c1');
+  await answered(cluster, cluster.request('c3', transact(BOTH)));
+  await untilRowChanges(cluster, await untilLocked(cluster, 'c2', KEYS));
+  cluster.crash('c2');
+  cluster.resume('c1');
+  await answered(cluster, slow);
+  await cluster.runFor(PATIENCE_MS);
+  await audit(cluster, 'c3');
+}
+
 async function cleanUpMeetsNewLock(
   subject: Subject<Transactions>,
   primary: string,
@@ -240,6 +256,7 @@ export const rowRaces: readonly LabTest[] = [
       await finishMeetsNewLocks(subject);
       await rollForwardMeetsNewLocks(subject);
       await rivalsShareAClient(subject);
+      await abortMeetsNewLock(subject);
     },
   }),
   labTest<Transactions>({
