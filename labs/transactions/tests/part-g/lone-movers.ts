@@ -26,6 +26,22 @@ async function lostAppend(subject: Subject<Transactions>): Promise<void> {
   );
 }
 
+/** The configuration reaches a group while that group cannot append. */
+async function lostConfiguration(subject: Subject<Transactions>, server: string): Promise<void> {
+  const cluster = store(subject, { nodes: groups(1), network: { delayMs: 5 } });
+  await commits(cluster, 'c1', 'append x');
+  cluster.cutOneWay(server, 'l1');
+  cluster.request(MASTER, assign('g2'));
+  await cluster.runFor(300);
+  cluster.heal();
+  await answeredIn(
+    cluster,
+    cluster.request('c2', transact('read x')),
+    `The shard of x goes from g1 to g2. The appends of ${server} were lost for the first 300 ms of that move`,
+    'The append of a configuration may be lost like any other. Ask the master for it and append it again, until it has come out of the log.',
+  );
+}
+
 async function unlikeMovers(subject: Subject<Transactions>): Promise<void> {
   for (const pair of UNLIKE_PAIRS) {
     const cluster = await withOnly(subject, pair);
@@ -72,6 +88,7 @@ export const loneMovers = labTest<Transactions>({
       }
     }
     await lostAppend(subject);
+    for (const server of ['s1', 's2']) await lostConfiguration(subject, server);
     await unlikeMovers(subject);
   },
 });

@@ -19,6 +19,11 @@ const allLocks = isolation(
   `${guide} ${HOLDERS.length} transactions were open on different keys of a shard when it moved. A move waits for all transactions on its shard, or takes the locks of all of them along.`,
 );
 
+const withoutAMove = isolation(
+  'strict-serializable',
+  `No shard moved in this run. ${HOLDERS.length} transactions held different keys of a shard, and each got a rival. A transaction waits for the holder of its key, however many others have come to the shard in between.`,
+);
+
 /** No repeated request can begin the transaction again at the new group. */
 async function withoutItsClient(subject: Subject<Transactions>): Promise<void> {
   for (const [from, to] of [
@@ -44,19 +49,47 @@ async function withoutItsClient(subject: Subject<Transactions>): Promise<void> {
   }
 }
 
+/** The new group takes the configuration. Then the shard may arrive with its locks while that group cannot append. */
+async function withALostAppend(subject: Subject<Transactions>): Promise<void> {
+  for (const [old, other, move] of [
+    ['s1', 's2', 'g3 g2 g3'],
+    ['s2', 's1', 'g1 g3 g3'],
+  ] as const) {
+    const cluster = store(subject, { nodes: groups(1), network: { delayMs: 5 } });
+    cluster.cutOneWay(old, other);
+    const asked = cluster.request('c1', transact('append x, append y'));
+    await cluster.runFor(200);
+    cluster.inject({ kind: 'cut', atMs: 200, links: [[old, 's3']], forMs: 200 });
+    cluster.inject({ kind: 'cut', atMs: 400, links: [['s3', 'l1']], forMs: 400 });
+    cluster.request(MASTER, assign(move));
+    await cluster.runFor(600);
+    cluster.heal();
+    await answeredIn(
+      cluster,
+      asked,
+      `r1 was undecided when its shard of ${old} began to move to s3. The appends of s3 were lost for 400 ms of that move`,
+      `${guide} An append may be lost. Acknowledge a shard only when it has come out of the log, also one with locks or open transactions. Until then, repeat the messages of the move.`,
+    );
+  }
+}
+
 export const movedLocks = labTest<Transactions>({
   id: 'G47',
   title: 'a move keeps all locks of a shard, and all open transactions end',
   reading: { work: 'corbett-2012', section: '2.2 Directories and Placement' },
   guide,
   run: async (subject) => {
+    // The runs without a move come first, so a mistake that needs no move is not blamed on one.
     for (const [moved, from, to, move] of [
+      ['x', 's1', 's2', undefined],
+      ['y', 's2', 's1', undefined],
       ['x', 's1', 's2', 'g3 g2 g3'],
       ['y', 's2', 's1', 'g1 g3 g3'],
     ] as const) {
+      const ownRule = move === undefined ? withoutAMove : allLocks;
       const cluster = store(subject, {
         nodes: groups(1),
-        invariants: invariants.map((one) => (one === rule ? allLocks : one)),
+        invariants: invariants.map((one) => (one === rule ? ownRule : one)),
         faults: [
           { kind: 'link', atMs: 0, from, to, delayMs: LATE_MS, forMs: LATE_MS },
           // The new group cannot finish these transactions either, and no repeated request locks their keys again.
@@ -73,7 +106,7 @@ export const movedLocks = labTest<Transactions>({
       });
       for (const n of HOLDERS) cluster.request('c1', transact(`append x${n}, append y${n}`));
       await cluster.runFor(200);
-      cluster.request(MASTER, assign(move));
+      if (move !== undefined) cluster.request(MASTER, assign(move));
       await cluster.runFor(200);
       for (const n of HOLDERS)
         cluster.request('c2', transact(`read ${moved}${n}, append ${moved}${n}`));
@@ -81,5 +114,6 @@ export const movedLocks = labTest<Transactions>({
       await audit(cluster);
     }
     await withoutItsClient(subject);
+    await withALostAppend(subject);
   },
 });

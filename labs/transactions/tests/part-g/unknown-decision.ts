@@ -14,6 +14,8 @@ const CUT_MS = 400;
 
 interface Scene {
   readonly serversEach: number;
+  /** The steps of r1. Default: `SWAP`. */
+  readonly steps?: string;
   readonly situation: string;
   readonly advice: string;
   /** Makes the faults that begin before the transaction. */
@@ -56,16 +58,30 @@ function movedAway(old: string, sender: string, move: string): Scene {
   };
 }
 
+/** The decision changes no list of `server`, and only frees a lock there. */
+function onlyRead(server: string, steps: string): Scene {
+  return {
+    serversEach: 1,
+    steps,
+    situation: `During r1 (${steps}), the appends of ${server} were lost for ${CUT_MS} ms`,
+    advice:
+      'A decision frees locks, also in a group whose keys were only read. So that group, too, acknowledges it only when it has come out of the log. Until then, the sender repeats the decision.',
+    interrupt: (cluster) => cluster.inject(cut(cluster, server, 'l1')),
+  };
+}
+
 /** Either group may coordinate. */
 const SCENES = [
   lagging('s5', 's2'),
   lagging('s4', 's1'),
   movedAway('s2', 's1', 'g1 g3 g3'),
   movedAway('s1', 's2', 'g3 g2 g3'),
+  onlyRead('s2', 'append x, read y'),
+  onlyRead('s1', 'read x, append y'),
 ];
 
 async function interruptEachStep(subject: Subject<Transactions>, scene: Scene): Promise<void> {
-  const { serversEach, situation, advice } = scene;
+  const { serversEach, steps = SWAP, situation, advice } = scene;
   const ownRule = isolation('strict-serializable', `${situation}. ${advice}`);
   const begin = () => {
     const cluster = store(subject, {
@@ -74,7 +90,7 @@ async function interruptEachStep(subject: Subject<Transactions>, scene: Scene): 
       invariants: invariants.map((one) => (one === rule ? ownRule : one)),
     });
     scene.before?.(cluster);
-    return { cluster, first: cluster.request('c1', transact(SWAP)) };
+    return { cluster, first: cluster.request('c1', transact(steps)) };
   };
   const calm = begin();
   await answeredIn(
