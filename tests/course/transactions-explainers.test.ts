@@ -13,6 +13,8 @@ test.each<[id: string, mutant: string, advice: RegExp]>([
   ['B5', 'commits-on-the-backups-announcement', /announcement of a state is no decision/],
   ['C4', 'one-blocker-only', /transactions shared x .* follow all holders/],
   ['C4', 'short-read-locks', /takes a shared lock, and r\d keeps it to its end/],
+  ['D6', 'reads-past-a-lock', /^A read waits for a lock with an earlier start/],
+  ['D6', 'a-timeout-is-an-abort', /no timeout aborts a commit that you have sent/],
   ['E6', 'later-steps-not-synced', /Sync to the journal which step is open/],
   ['F2', 'timestamp-from-the-clock', /A clock may be behind/],
   ['F5', 'writes-below-a-read', /Each read raises the greatest timestamp/],

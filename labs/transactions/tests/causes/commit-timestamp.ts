@@ -5,7 +5,11 @@ import type { Explainer } from '@netsplit/harness';
 import type { Transactions } from '../../contract.ts';
 import { ORACLE, type TimestampReply } from '../../given.ts';
 import { mentions } from './mentions.ts';
+import { lostAppend } from './missed-append.ts';
 import { callsOf } from './row-traffic.ts';
+
+const AT_THE_READ =
+  'That timestamp is above the start of the reader, so look at the read. It takes the latest write whose commit timestamp is below its start. Neither the newest write nor the start timestamp of a write counts. All rows of a writer need the same commit timestamp.';
 
 /** A reader got one row before a prewrite, and yet saw that writer in another row. */
 export const commitTimestamp: Explainer<Transactions> = (cluster, { sentence }) => {
@@ -42,9 +46,18 @@ export const commitTimestamp: Explainer<Transactions> = (cluster, { sentence }) 
       }
     : {
         sentence: `${committed} with the timestamp ${used}, which ${ORACLE} made after the reader had begun to read`,
-        advice:
-          'That timestamp is above the start of the reader, so look at the read. It takes the latest write whose commit timestamp is below its start. Neither the newest write nor the start timestamp of a write counts. All rows of a writer need the same commit timestamp.',
+        advice: AT_THE_READ,
       };
+};
+
+/** For a scene whose advice is about the writer. That advice gives way if the run shows a wrong read. */
+export const wrongRead: Explainer<Transactions> = (cluster, violation, test) => {
+  const missed = lostAppend(cluster, { ...violation, advice: undefined }, test);
+  const sentence = missed?.sentence ?? '';
+  if (/did not take the append|and passed it/.test(sentence)) return missed;
+  const found = commitTimestamp(cluster, { ...violation, sentence }, test);
+  if (found?.advice !== AT_THE_READ) return undefined;
+  return { ...found, sentence: `${sentence}. ${found.sentence}` };
 };
 
 /** The append was in the row after its lock had been replaced, so no clean-up of that lock has removed it. */

@@ -26,6 +26,8 @@ interface Miss {
   readonly writer: Transaction;
   readonly key: string;
   readonly list: List;
+  /** Whether the snapshot of the reader has another append of the writer. */
+  readonly sawWriter: boolean;
 }
 
 function historyOf({ acts }: Run): Transaction[] {
@@ -51,9 +53,18 @@ function hasSeen(reader: Observed, { id }: Observed): boolean {
   return readsOf(reader).some(([, list]) => list.includes(id));
 }
 
+/** An append follows the list in its snapshot. So the read of a third transaction can show what the reader saw. */
+function appendedAfter(reader: Observed, writer: Observed, history: readonly Observed[]): boolean {
+  return history
+    .flatMap(readsOf)
+    .some(
+      ([, list]) => list.includes(writer.id) && list.indexOf(writer.id) < list.indexOf(reader.id),
+    );
+}
+
 /** The reader saw another append of the writer, began after its commit, or appended to the same key. */
-function isDue({ reader, writer, key }: Miss): boolean {
-  if (hasSeen(reader, writer)) return true;
+function isDue({ reader, writer, key, sawWriter }: Miss): boolean {
+  if (sawWriter) return true;
   if (writer.answer?.kind !== 'committed' || hasSeen(writer, reader)) return false;
   if ((writer.invokedAt ?? 0) > (reader.returnedAt ?? 0)) return false;
   return (writer.returnedAt ?? 0) < (reader.invokedAt ?? 0) || appendsTo(reader, key);
@@ -64,13 +75,19 @@ function missesIn(history: readonly Transaction[]): Miss[] {
     readsOf(reader).flatMap(([key, list]) =>
       history
         .filter((one) => one !== reader && appendsTo(one, key) && !list.includes(one.id))
-        .map((writer) => ({ reader, writer, key, list }))
+        .map((writer) => ({
+          reader,
+          writer,
+          key,
+          list,
+          sawWriter: hasSeen(reader, writer) || appendedAfter(reader, writer, history),
+        }))
         .filter(isDue),
     ),
   );
 }
 
-function carries({ call }: Call, id: string): boolean {
+export function carries({ call }: Call, id: string): boolean {
   return call.kind === 'write-row' && mentions(call.row, id);
 }
 
@@ -79,7 +96,11 @@ function changesOf(calls: readonly Call[], key: string): Call[] {
 }
 
 /** The write that brought a transaction into a row, and the next write of that row, which ends its lock. */
-function lockOf(calls: readonly Call[], key: string, id: string): { prewrite?: Call; end?: Call } {
+export function lockOf(
+  calls: readonly Call[],
+  key: string,
+  id: string,
+): { prewrite?: Call; end?: Call } {
   const changes = changesOf(calls, key);
   const at = changes.findIndex((one) => carries(one, id));
   return at < 0 ? {} : { prewrite: changes[at], end: changes[at + 1] };
@@ -223,7 +244,7 @@ function passed(miss: Miss, prewrite: Call, cluster: Run): Finding | undefined {
   const { row } = at.message as RowReply<unknown>;
   const got = `${reader.client} got the row ${keyText(key)} in #${at.event}`;
   if (!mentions(row, writer.id)) {
-    if (!hasSeen(reader, writer)) return undefined;
+    if (!miss.sawWriter) return undefined;
     return {
       sentence: `${got}, as it was before the prewrite of ${writer.id} in #${prewrite.act.event}`,
       advice: `So ${reader.id} must see no append of ${writer.id}. A read takes the latest write whose commit timestamp is below its start. A writer gets that timestamp from the oracle after all its prewrites.`,

@@ -1,8 +1,8 @@
 // All tests of part D in their order, with their explainers.
 
-import { explained, type LabTest } from '@netsplit/harness';
+import { explained, explainedTest, type LabTest } from '@netsplit/harness';
 import { abortedButRead } from '../aborted-but-read.ts';
-import { commitTimestamp, erasedWrite } from '../commit-timestamp.ts';
+import { commitTimestamp, erasedWrite, wrongRead } from '../commit-timestamp.ts';
 import { lostAppend } from '../missed-append.ts';
 import { actsOnACopy, stopsAtItsStart } from '../mistaken-reply.ts';
 import { silentClients } from '../unbegun-scene.ts';
@@ -31,7 +31,10 @@ import { patientWriterOfD } from '../../several-parts/early-give-up.ts';
 import { ownClientOfD } from '../../several-parts/own-client.ts';
 
 export const explainedD: readonly LabTest[] = [
-  ...explained(partD, abortedAlone, stopsAtItsStart, actsOnACopy, commitTimestamp, erasedWrite),
+  ...explained(partD, abortedAlone, stopsAtItsStart, actsOnACopy, commitTimestamp, erasedWrite).map(
+    (test) =>
+      test.id === 'D6' ? explainedTest(test, abortedButRead, commitTimestamp, erasedWrite) : test,
+  ),
   ...foreignLocks,
   latePrewrite,
   ...explained(rowRaces, abortedButRead, wrongRollForward, lostAppend),
@@ -39,7 +42,7 @@ export const explainedD: readonly LabTest[] = [
   ...secondaryLocks,
   busyClientOfD,
   ...lateCleanUps,
-  silentOracle,
+  ...explained([silentOracle], wrongRead),
   ownLocks,
   ...explained([stuckNeighbourOfD], silentClients),
   lostRelease,

@@ -1,6 +1,7 @@
 // All tests of part G in their order, with their explainers.
 
 import { explained, type LabTest } from '@netsplit/harness';
+import { awaitedShard } from '../awaited-shard.ts';
 import { earlyConfiguration } from '../early-configuration.ts';
 import { movedKey } from '../moved-key.ts';
 import { skippedConfiguration } from '../skipped-configuration.ts';
@@ -36,9 +37,11 @@ import { crossedKeys } from '../../part-g/crossed-keys.ts';
 const listed: readonly LabTest[] = [
   ...partG
     .flatMap((test) => (test.id === 'G5' ? explained([test], unloggedAnswer) : test))
-    .flatMap((test) => (test.id === 'G6' ? explained([test], earlyConfiguration) : test))
-    .flatMap((test) => (test.id === 'G8' ? explained([test], movedKey) : test)),
-  ...explained(groupProgress, movedKey, skippedConfiguration, earlyConfiguration),
+    .flatMap((test) =>
+      test.id === 'G6' ? explained([test], earlyConfiguration, awaitedShard) : test,
+    )
+    .flatMap((test) => (test.id === 'G8' ? explained([test], movedKey, awaitedShard) : test)),
+  ...explained(groupProgress, movedKey, skippedConfiguration, earlyConfiguration, awaitedShard),
   growingLoad,
   ...anyDelivery,
   movedReadLock,
