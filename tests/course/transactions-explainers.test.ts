@@ -24,6 +24,8 @@ test.each<[id: string, mutant: string, advice: RegExp]>([
 ])('the report of %s names the mistake of %s', { timeout: 120_000 }, async (id, mutant, advice) => {
   const tests = (await testsOf('transactions')).filter((one) => one.id === id);
   const subject = await loadSubject({ labDir, source: { mutant }, checks });
-  const [result] = await runTests({ tests, subject, runs: 20, twice: false });
+  // D6 needs more than 20 cases to show a read that passes a lock.
+  const runs = id === 'D6' ? 100 : 20;
+  const [result] = await runTests({ tests, subject, runs, twice: false });
   expect(result?.failure?.advice).toMatch(advice);
 });
