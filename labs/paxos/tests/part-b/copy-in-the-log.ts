@@ -1,6 +1,7 @@
 // Part B: the log holds a command twice, and replicas apply it in one go after a restart.
 
 import { explainedTest, labTest, type LabTest, type Subject } from '@netsplit/harness';
+import type { NodeId } from '@netsplit/simulator';
 import type { ReplicatedLog } from '../../contract.ts';
 import { HEARTBEAT_MS, ROUND_TRIP_MS } from '../../given.ts';
 import { ByHand } from '../by-hand.ts';
@@ -19,7 +20,7 @@ import {
   told,
 } from '../log-cluster.ts';
 import { expectLinearizable, logLaws } from '../log-laws.ts';
-import { ALONE_MS, connectOnly, favour } from '../steering.ts';
+import { ALONE_MS, connectOnly, favour, runAtMost } from '../steering.ts';
 import { valueText } from '../vote-count.ts';
 import { lead, propose } from './hand-steps.ts';
 import { holdersOf } from './sent-stores.ts';
@@ -35,6 +36,31 @@ function toldCopies(cluster: LogCluster, { request }: Asked): string {
   return slots.length < 2
     ? ''
     : `. ${told(request)} is chosen for the slots ${slots.join(' and ')}`;
+}
+
+/** The replica says how far it is, and crashes. The others may then delete the slot of the copy. */
+async function restartBehindTheCopy(
+  cluster: LogCluster,
+  replica: NodeId,
+  copied: Asked,
+): Promise<void> {
+  const since = cluster.acts.length;
+  await runAtMost(cluster, 2 * HEARTBEAT_MS, () =>
+    cluster.acts.slice(since).some(({ kind, node }) => kind === 'sent' && node === replica),
+  );
+  cluster.crash(replica);
+  await cluster.runFor(STEP_MS);
+  cluster.restart(replica);
+  const next = append('x', 'next');
+  await getDone(cluster, 'c2', next);
+  const hasIt = (): boolean => holdersOf(cluster, next).has(replica);
+  for (let ms = 0; ms < ANSWER_WITHIN_MS && !hasIt(); ms += STEP_MS) await cluster.runFor(STEP_MS);
+  cluster.expect(
+    hasIt(),
+    `${replica} caught up, and restarted. It has not applied the next command, ${told(next)}, within ${ANSWER_WITHIN_MS} ms${toldCopies(cluster, copied)}`,
+    cluster.acts.findLast(({ kind }) => kind === 'crashed'),
+    `First make B25 pass. Then look how far ${replica} is after its restart. A copy changes no store, but it fills a slot. Save that slot before you say that you have it: the others may delete it then.`,
+  );
 }
 
 /** The log holds a, b and a copy of a. The client of a hears only the leader that leaves out the copy. */
@@ -78,9 +104,12 @@ const behindACopy = labTest<ReplicatedLog>({
     cluster.crash(first);
     connectOnly(cluster, second, third, 'c2');
     await doneWith(cluster, asked);
-    // The next ballot finds b in the following slot, too.
-    cluster.crash(third);
+    // All apply b and delete its slot for good. So the third replica has no reason to save its store when it returns.
     connectOnly(cluster, first, second, third, 'c2');
+    cluster.restart(first);
+    await cluster.runFor(STEP_MS + HEARTBEAT_MS);
+    cluster.crash(third, { disk: 'kept' });
+    // The next ballot finds b in the following slot, too.
     await restart(cluster, first, second);
     const last = append('x', 'behind');
     await getDone(cluster, 'c2', last);
@@ -90,13 +119,17 @@ const behindACopy = labTest<ReplicatedLog>({
     await cluster.runFor(2 * HEARTBEAT_MS);
     cluster.restart(third);
     const hasCaughtUp = (): boolean => holdersOf(cluster, last).has(third);
-    for (let ms = 0; ms < ANSWER_WITHIN_MS && !hasCaughtUp(); ms += STEP_MS)
-      await cluster.runFor(STEP_MS);
+    // The steps are short at first, so that the replica can crash before the others delete its slots.
+    for (let ms = 0, stepMs = 0; ms < ANSWER_WITHIN_MS && !hasCaughtUp(); ms += stepMs) {
+      stepMs = ms < STEP_MS ? ROUND_TRIP_MS / 4 : STEP_MS;
+      await cluster.runFor(stepMs);
+    }
     cluster.expect(
       hasCaughtUp(),
       `${told(last)} was chosen while ${third} was down, and then ${first} and ${second} restarted. ${third} has not applied it within ${ANSWER_WITHIN_MS} ms${toldCopies(cluster, asked)}`,
       cluster.operations.at(-1),
     );
+    await restartBehindTheCopy(cluster, third, asked);
     answerAtTheCopy(subject);
   },
 });
