@@ -91,8 +91,8 @@ test.each([
     'log-acceptor.ts',
     'this.promised = ballot;',
     '',
-    /r5 accepted get x at/,
-    /below one that it has promised/,
+    /r1 answered ballot 9 .* in the lower ballot 5/,
+    /^A replica refuses each ballot below/,
   ],
   [
     'B3',
@@ -123,8 +123,8 @@ test.each([
     'replica.ts',
     'highest.get(slot)?.entry ?? ',
     '',
-    /and then accepted a no-op/,
-    /^A new leader proposes/,
+    /r5 proposed a no-op there .* brought r5 that command/,
+    /keep the vote with the highest ballot/,
   ],
   [
     'E4',
