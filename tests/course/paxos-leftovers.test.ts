@@ -123,6 +123,6 @@ test.each<[string, Edit[]]>([
   ],
 ])('B87 fails a new leader that %s', async (_, edits) => {
   expect(sentencesOf(await failuresWith('paxos', edits, 'B87')).join()).toMatch(
-    /^B87: .* for chosen/,
+    /^B87: .* so it is chosen\. r1 proposed/,
   );
 });
