@@ -3,6 +3,7 @@ import { clusterProperty, type Protocol, requests, scene, subjectOf } from '@net
 import { Node, type NodeId } from '@netsplit/simulator/node';
 import fc from 'fast-check';
 import type { Specimen } from './specimen.ts';
+import { load, save } from './storage.ts';
 
 const MISTAKES = [
   'the answers are not saved',
@@ -53,9 +54,7 @@ const server = (mistake?: Mistake) =>
     latest = new Map<NodeId, string>();
 
     override onStart(): void {
-      // A write that outlived one crash unsynced could still be lost in the next.
-      this.disk.sync();
-      Object.assign(this.state, this.disk.read('state'));
+      Object.assign(this.state, load(this.disk, {}));
     }
 
     override onMessage(from: NodeId, { id }: Message): void {
@@ -63,20 +62,16 @@ const server = (mistake?: Mistake) =>
       const known = state.answers[id];
       if (known !== undefined) return this.send(from, { id, count: known });
       const count = (state.count += 1);
-      if (mistake === 'the count and the answer are synced one after the other') this.save(state);
+      if (mistake === 'the count and the answer are synced one after the other')
+        save(this.disk, state);
       if (mistake === 'only the latest answer of a client is kept')
         delete state.answers[this.latest.get(from) ?? ''];
       this.latest.set(from, id);
       state.answers[id] = count;
       const isEarly = mistake === 'the answer is sent before it is synced';
       if (isEarly) this.send(from, { id, count });
-      this.save(mistake === 'the answers are not saved' ? { count } : state);
+      save(this.disk, mistake === 'the answers are not saved' ? { count } : state);
       if (!isEarly) this.send(from, { id, count });
-    }
-
-    private save(state: Partial<State>): void {
-      this.disk.write('state', state);
-      this.disk.sync();
     }
   };
 

@@ -2,6 +2,7 @@
 import { clusterProperty, type Protocol, scene, subjectOf } from '@netsplit/harness';
 import { Node, type NodeId } from '@netsplit/simulator/node';
 import type { Specimen } from './specimen.ts';
+import { load, write } from './storage.ts';
 
 const MISTAKES = [
   'the vote is not saved',
@@ -27,7 +28,7 @@ const server = (mistake?: Mistake) =>
     role: 'follower' | 'candidate' | 'leader' = 'follower';
 
     override onStart(): void {
-      Object.assign(this, this.disk.read('state'));
+      Object.assign(this, load(this.disk, {}));
       this.wait();
     }
 
@@ -65,7 +66,7 @@ const server = (mistake?: Mistake) =>
     private save(term: number, votedFor: string): void {
       this.term = term;
       this.votedFor = votedFor;
-      this.disk.write('state', mistake === 'the vote is not saved' ? { term } : { term, votedFor });
+      write(this.disk, mistake === 'the vote is not saved' ? { term } : { term, votedFor });
       if (mistake !== 'nothing is synced') this.disk.sync();
     }
 

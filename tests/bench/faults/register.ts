@@ -9,6 +9,7 @@ import { clusterProperty, type Protocol, requests, scene, subjectOf } from '@net
 import { Node, type NodeId } from '@netsplit/simulator/node';
 import fc from 'fast-check';
 import type { Specimen } from './specimen.ts';
+import { load, write } from './storage.ts';
 
 const MISTAKES = [
   'a replica never syncs',
@@ -46,13 +47,19 @@ const isNewer = (one: Version, other: Version): boolean =>
 
 const replica = (mistake?: Mistake) =>
   class Replica extends Node<Message> {
+    version = EMPTY;
+
+    override onStart(): void {
+      this.version = load(this.disk, EMPTY);
+    }
+
     override onMessage(from: NodeId, { round, version: offered }: Message): void {
-      let version = (this.disk.read('version') as Version | undefined) ?? EMPTY;
       const takesAll = mistake === 'a replica takes an older write';
-      if (offered !== undefined && (takesAll || isNewer(offered, version))) {
-        version = offered;
-        this.disk.write('version', version);
+      if (offered !== undefined && (takesAll || isNewer(offered, this.version))) {
+        this.version = offered;
+        write(this.disk, offered);
       }
+      const { version } = this;
       if (mistake === 'a replica answers before it syncs') this.send(from, { round, version });
       if (mistake !== 'a replica never syncs') this.disk.sync();
       if (mistake !== 'a replica answers before it syncs') this.send(from, { round, version });

@@ -29,8 +29,12 @@ export function load<Value>(disk: Disk, initial: Value): Value {
 }
 
 export function save(disk: Disk, value: unknown): void {
+  write(disk, value);
+  disk.sync();
+}
+
+export function write(disk: Disk, value: unknown): void {
   const version = newest(disk).version + 1;
   const text = JSON.stringify({ version, value });
   disk.write(`slot ${version % 2}`, { text, sum: crc32(text) });
-  disk.sync();
 }
