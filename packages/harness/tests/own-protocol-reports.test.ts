@@ -321,6 +321,18 @@ test('the story of an invariant shows the earlier output of the same kind', asyn
   expect(report.trim()).toMatch(BOTH_LEADERS);
 });
 
+test('an early output that a check has read does not hide a later answer', async () => {
+  const report = await ofAmbitious({
+    async check(cluster) {
+      const late = cluster.request('s1', { kind: 'read' });
+      await cluster.runFor(100);
+      cluster.expect(cluster.outputs('leads').length > 0, 'nobody leads');
+      return !cluster.operations.includes(late);
+    },
+  });
+  expect(report.trim()).toMatch(/answered r2: 1$/);
+});
+
 test('the story of a check that has read the operations ends at the last answer', async () => {
   const report = await ofAmbitious({
     check: ({ operations }) => operations.every(({ response }) => response !== 1),
