@@ -2,13 +2,14 @@
 import { type Fault, faultPlanSchema } from '@netsplit/simulator';
 import { Node, type NodeId } from '@netsplit/simulator/node';
 import fc from 'fast-check';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import {
   clusterProperty,
   crashes,
   type FaultArbitrary,
   type LabTest,
   partitions,
+  pauses,
   type Protocol,
   requests,
   runTests,
@@ -91,7 +92,9 @@ test.each([1, 2, 3, 4, 5])(
 );
 
 test('a storm that exceeds the limit of events fails nothing, and is not counted', async () => {
-  const result = await run(durable({ maxEvents: 250 }), true);
+  using warn = vi.spyOn(console, 'warn').mockImplementation(() => {});
+  const result = await run(durable({ title: 'a short leash', maxEvents: 250 }), true);
+  expect(warn.mock.calls.join()).toMatch(/\d of 100 storms of "a short leash" exceeded the limit/);
   expect(result?.failure?.text).toBeUndefined();
   expect(result?.storms).toBeGreaterThan(10);
   expect(result?.storms).toBeLessThan(100);
@@ -135,6 +138,40 @@ test('a checker that gives up on a storm fails nothing', async () => {
   const check: Spec['check'] = (_, { drawnUnder }) =>
     drawnUnder?.set === 'storm' ? { verdict: 'unknown', bound: 'steps' } : undefined;
   expect((await run(durable({ check }), true, { runs: 5 }))?.status).toBe('passed');
+});
+
+test('check gets no storm with far more unanswered requests than a usual case had', async () => {
+  const most = { simple: 20, storm: 0 };
+  const check: Spec['check'] = ({ operations }, { drawnUnder }) => {
+    const set = drawnUnder?.set === 'storm' ? 'storm' : 'simple';
+    most[set] = Math.max(most[set], operations.filter(({ answered }) => !answered).length);
+  };
+  const faults = [crashes({ roles: ['store'], forMs: [40, 40] })];
+  const busy = scene({ ...SCENE, operations: [1, 60], faults });
+  const result = await run(durable({ scene: busy, check }), true, { runs: 40 });
+  expect(most.storm).toBeLessThanOrEqual(most.simple);
+  expect(result?.storms).toBeLessThan(40);
+});
+
+test('without liveness, a pause of a storm lasts as long as it says', async () => {
+  const faults = [pauses({ forMs: [5000, 5000] }), crashes({ afterEffects: 2 })];
+  const check: Spec['check'] = (cluster, { faults: planned }) =>
+    planned.every(
+      (pause) =>
+        pause.kind !== 'pause' ||
+        cluster.faults.every((one) => one.kind !== 'resume' || one.node !== pause.node),
+    );
+  const property = durable({ scene: scene({ ...SCENE, faults }), check });
+  expect((await run(property, true, { runs: 20 }))?.failure?.text).toBeUndefined();
+});
+
+test('a storm of a long case delays no message for longer than a usual case may', () => {
+  const delays = faultsOf({ withinMs: 60_000 }).flatMap((fault) =>
+    fault.kind === 'link' && typeof fault.delayMs === 'object' && 'maxMs' in fault.delayMs
+      ? [fault.delayMs.maxMs]
+      : [],
+  );
+  expect(new Set(delays)).toEqual(new Set([1000]));
 });
 
 test('the faults of a storm are valid, and begin within the case', () => {

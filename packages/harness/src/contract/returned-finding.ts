@@ -54,16 +54,10 @@ export function failureIn(returned: unknown): string | undefined {
   return finding && `a list with ${finding}`;
 }
 
-/** A result, or a list of them, without the verdicts `unknown`. */
-export function withoutUndecided(returned: unknown): unknown {
-  if (Array.isArray(returned)) return returned.filter((one) => undecided(one) === undefined);
-  return undecided(returned) === undefined ? returned : undefined;
-}
+export const isUndecided = (result: unknown): boolean => verdictOf(result) === 'unknown';
 
 function undecided(returned: unknown): string | undefined {
-  return verdictOf(returned) === 'unknown'
-    ? `the verdict unknown${reasonIn(Object(returned))}`
-    : undefined;
+  return isUndecided(returned) ? `the verdict unknown${reasonIn(Object(returned))}` : undefined;
 }
 
 /** Like {@link sureFinding}, for a function that returns false only if it fails. */

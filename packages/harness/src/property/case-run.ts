@@ -5,7 +5,7 @@ import type { Cluster } from '../cluster/cluster.ts';
 import { NO_LAB, type Subject } from '../subject/subject.ts';
 import type { Protocol } from '../contract/contract.ts';
 import { isAssertion } from '../contract/condition.ts';
-import { complaintOf, doubtOf, withoutUndecided } from '../contract/returned-finding.ts';
+import { complaintOf, doubtOf } from '../contract/returned-finding.ts';
 import { culpritIn } from '../contract/verdict-reason.ts';
 
 /** Runs one case from beginning to end. */
@@ -16,7 +16,6 @@ export async function runCase<P extends Protocol>(
 ): Promise<Cluster<P>> {
   const { seed, nodes, network, faults } = scene;
   const { invariants, maxEvents = 20_000, liveness } = spec;
-  const isStorm = scene.drawnUnder?.set === 'storm';
   const cluster = subject.cluster({ seed, nodes, network, faults, invariants, maxEvents });
   await spec.prepare?.(cluster, scene);
   for (const { node, request, atMs } of scene.operations) cluster.request(node, request, { atMs });
@@ -36,14 +35,9 @@ export async function runCase<P extends Protocol>(
           : `${what} (the limit includes ${extraMs} ms for the backlog of a slow link)`,
       cause: () => liveness.cause?.(cluster),
     });
-  } else if (isStorm) {
-    // Nearly every storm leaves a crash that waits for a handler. It would meet the requests of `check`.
-    resumeAll(cluster, faults);
-  }
+  } else if (scene.drawnUnder?.set === 'storm') cancelWaitingCrashes(cluster, faults);
   try {
-    const result = await spec.check?.(cluster, scene);
-    // A storm leaves many requests without an answer, which may use up a checker's budget.
-    const returned = isStorm ? withoutUndecided(result) : result;
+    const returned = await spec.check?.(cluster, scene);
     const complaint = complaintOf(returned) ?? doubtOf(returned);
     if (complaint !== undefined) {
       const culprit = culpritIn(returned, cluster.operations);
@@ -80,6 +74,23 @@ function resumeAll<P extends Protocol>(cluster: Cluster<P>, faults: readonly Fau
     isLasting(fault) && 'node' in fault ? [fault.node] : [],
   );
   for (const node of new Set(nodes)) cluster.resume(node);
+}
+
+/** Nearly every storm leaves a crash that waits for a handler. It would meet the requests of `check`. */
+function cancelWaitingCrashes<P extends Protocol>(
+  cluster: Cluster<P>,
+  faults: readonly Fault[],
+): void {
+  // `resume` would end a pause, too.
+  const paused = faults.flatMap((fault) =>
+    fault.kind === 'pause' && fault.atMs + (fault.forMs ?? Infinity) > cluster.nowMs
+      ? [fault.node]
+      : [],
+  );
+  resumeAll(
+    cluster,
+    faults.filter((fault) => fault.kind === 'crash' && !paused.includes(fault.node)),
+  );
 }
 
 function isLasting(fault: Fault): boolean {

@@ -12,7 +12,7 @@ import { checkDrawn, type Drawn } from './drawn-cases.ts';
 import { IdleRules } from './idle-rules.ts';
 import { warnOfSharedState } from './shared-state.ts';
 import { isWithoutRun } from './shrinking.ts';
-import { checkStorms } from './storm-run.ts';
+import { STORM_EFFORT, Storms } from './storm-run.ts';
 import { Traffic } from './traffic.ts';
 
 /** Fewer cases may all be without faults by chance. */
@@ -48,11 +48,14 @@ export async function checkCases<P extends Protocol>(
 
   const traffic = anySubject.lab === NO_LAB ? new Traffic() : undefined;
 
+  const storms = Storms.of(spec, anySubject, options);
+
   const runAndMark = (scene: SceneCase<P>): Promise<void> =>
     session.attempt(async () => {
       const cluster = await runCase(spec, subject, scene);
       idleRules?.see(cluster);
       traffic?.see(cluster);
+      storms?.see(cluster);
       for (const { mark, when } of spec.needs) {
         if (asCondition('a need', when(cluster, scene)))
           marks.set(mark, (marks.get(mark) ?? 0) + 1);
@@ -71,7 +74,10 @@ export async function checkCases<P extends Protocol>(
   };
   const cases = spec.scene.casesUnder(set);
   const drawing = { cases, run: runAndMark, isUnmet, events: () => session.events, onPassed };
-  const usual = await checkDrawn(drawing, options);
+  const usual = await checkDrawn(
+    { ...drawing, effort: set === 'storm' ? STORM_EFFORT : 1 },
+    options,
+  );
   const { runs, passed } = usual;
 
   const throwIfFailed = async (
@@ -115,8 +121,7 @@ export async function checkCases<P extends Protocol>(
     marks: Object.fromEntries(marks),
     drawn: { set, kinds: Object.fromEntries(kinds) },
   };
-  const storms = await checkStorms(spec, session, subject, options);
   if (storms === undefined) return { ...session.report(), ...found };
-  await throwIfFailed(storms, { runsBefore: runs });
+  await throwIfFailed(await storms.check(session, subject, options), { runsBefore: runs });
   return { ...session.report(), ...found, runs, storms: storms.finished };
 }

@@ -9,13 +9,16 @@ const MOST_NODES = 10;
 /** A case shrinks by groups of links, because their number is not known when it is drawn. */
 const GROUPS = 64;
 
+/** No usual case delays a message for longer, and a protocol may rely on that. */
+const LONGEST_MS = 1000;
+
 interface Admitted {
   readonly loses: boolean;
   readonly duplicates: boolean;
   readonly delays: boolean;
 }
 
-/** All links are bad for the first three quarters of a case, and their messages arrive within the last one. Shrinks to fewer links. */
+/** All links are bad until shortly before the end of a case, so that their messages arrive within it. Shrinks to fewer links. */
 export function badLinks({ loses, duplicates, delays }: Admitted): FaultArbitrary {
   const oneOf = (isAdmitted: boolean, ...values: number[]): fc.Arbitrary<number> =>
     fc.constantFrom(0, ...(isAdmitted ? values : []));
@@ -31,8 +34,8 @@ export function badLinks({ loses, duplicates, delays }: Admitted): FaultArbitrar
           order: choice(),
         })
         .map(({ groups, order, lossProbability, duplicateProbability, medianShare }) => (place) => {
-          const maxMs = Math.ceil(withinMs / 4);
-          const medianMs = Math.ceil(withinMs * medianShare);
+          const maxMs = Math.min(Math.ceil(withinMs / 4), LONGEST_MS);
+          const medianMs = Math.ceil(Math.min(withinMs, 2 * LONGEST_MS) * medianShare);
           const conditions = {
             ...(lossProbability > 0 && { lossProbability }),
             ...(duplicateProbability > 0 && { duplicateProbability }),

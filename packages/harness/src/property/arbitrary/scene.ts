@@ -118,8 +118,8 @@ export function scene<P extends Protocol>(spec: SceneSpec<P>): Scene<P> {
 /** The operations of a shorter case only steer a scene that `check` plays. */
 const SHORTEST_STORM_MS = 100;
 
-/** A storm has at least this share of the most operations. */
-const STORM_OPERATIONS = 0.8;
+/** A storm has at least so many operations, if its scene allows that. */
+const STORM_OPERATIONS = 16;
 
 /** @throws {RangeError} for a scene that would silently lack some of its nodes, requests or faults */
 function expectScene<P extends Protocol>(spec: SceneSpec<P>): void {
@@ -163,7 +163,7 @@ function casesOf<P extends Protocol>(
   spec: SceneSpec<P>,
   plan: Arbitrary<DrawnPlan>,
   withinMs: number,
-  shareOfOperations = 0,
+  fewestDrawn = 0,
 ): Arbitrary<SceneCase<P>> {
   const { workload, operations = [1, 20] } = spec;
   return fc
@@ -173,7 +173,7 @@ function casesOf<P extends Protocol>(
       members: members(spec.nodes),
       network: network(spec.network),
       plan,
-      operations: drawOperations(workload, operations, withinMs, shareOfOperations),
+      operations: drawOperations(workload, operations, withinMs, fewestDrawn),
       seed: choice(),
       waits: unlessShrunk(),
     })
@@ -241,7 +241,7 @@ function drawOperations<P extends Protocol>(
   workload: Workload<P> | undefined,
   count: Range,
   withinMs: number,
-  leastShare: number,
+  fewestDrawn: number,
 ): Arbitrary<DrawnOperation<P['request']>[]> {
   if (workload === undefined) return fc.constant([]);
   const operation: Arbitrary<DrawnOperation<P['request']>> = fc.record({
@@ -250,7 +250,7 @@ function drawOperations<P extends Protocol>(
     request: workload.request,
   });
   const [fewest, most] = count;
-  return essentialList(operation, count, [Math.max(fewest, Math.ceil(most * leastShare)), most]);
+  return essentialList(operation, count, [Math.max(fewest, Math.min(most, fewestDrawn)), most]);
 }
 
 function placeOf(members: Members): Place {

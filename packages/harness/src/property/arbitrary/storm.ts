@@ -112,8 +112,9 @@ function timed(one: Portion, timing: Bursts, withinMs: number): Arbitrary<Placed
   const { fault, longest, isShort, isByRole = false, role } = one;
   if (longest === undefined) return fault.draw(withinMs);
   const spanMs = Math.min(withinMs, Math.ceil((withinMs * longest) / (isShort ? 10 : 1)));
+  // The fault begins within one span, and by default ends within the next.
   return fc
-    .tuple(moment(withinMs - spanMs), fault.draw(spanMs))
+    .tuple(moment(Math.max(0, withinMs - 2 * spanMs)), fault.draw(spanMs))
     .map(([fromMs, placed]) => (place) => {
       const records = [placed(isByRole ? narrowed(place, role) : place) ?? []].flat();
       return records.map((record) => ({
