@@ -52,8 +52,11 @@ export function ownSuccessors(
   const numbers = new Map(transactions.map((one, at) => [one, at]));
   const numberOf = (one: Transaction) => numbers.get(one) as number;
   const successors = new Map<number, number[]>();
-  for (const [later, earlier] of tied)
-    successors.getOrInsert(numberOf(earlier), []).push(numberOf(later));
+  for (const [later, earlier] of tied) {
+    const own = successors.get(numberOf(earlier)) ?? [];
+    own.push(numberOf(later));
+    successors.set(numberOf(earlier), own);
+  }
   return successors;
 }
 
