@@ -7,6 +7,7 @@ import { assign, groups, transact } from '../../scenarios/clusters.ts';
 import { answered } from '../run.ts';
 import { answeredIn } from '../stalls.ts';
 import { MOVE_MS, store } from './groups.ts';
+import { lockedShard } from './locked-shard.ts';
 
 const LATE_MS = 3 * MOVE_MS;
 const guide =
@@ -31,7 +32,7 @@ async function lostAnswer(subject: Subject<Transactions>): Promise<void> {
 
 export const emptyShard = labTest<Transactions>({
   id: 'G35',
-  title: 'a shard without data remembers its transactions when it moves',
+  title: 'a shard without data, or with locks, remembers its transactions when it moves',
   reading: { work: 'corbett-2012', section: '2.2 Directories and Placement' },
   guide: `First make G6 pass. ${guide}`,
   run: async (subject) => {
@@ -65,5 +66,6 @@ export const emptyShard = labTest<Transactions>({
       guide,
     );
     await lostAnswer(subject);
+    await lockedShard(subject);
   },
 });
