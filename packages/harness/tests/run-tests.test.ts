@@ -39,7 +39,13 @@ describe('a run of tests', () => {
       'B2 passed',
     ]);
     expect(results[0]).toMatchObject({ id: 'A1', kind: 'example', runs: 1, operations: 1 });
-    expect(results[2]).toMatchObject({ id: 'B2', kind: 'property', runs: 10, clusters: 10 });
+    expect(results[2]).toMatchObject({
+      id: 'B2',
+      kind: 'property',
+      runs: 10,
+      storms: 10,
+      clusters: 20,
+    });
   });
 
   test('reads the part of a test from its id, unless the test names one', () => {

@@ -71,7 +71,7 @@ export async function reportFailure(
           disturbed: walk?.events,
           advice: violation.advice ?? (typeof test.guide === 'string' ? test.guide : ''),
           isOwn: ownFieldsOf(subject),
-          showsRivals: subject.lab === NO_LAB,
+          showsRivals: subject.lab === NO_LAB && test.kind !== 'example',
           // A shrunk or searched run is too short to show that a handler never acts.
           ownRoles: test.kind === 'example' ? ownRolesOf(subject) : {},
         });

@@ -51,7 +51,7 @@ export interface StoryOptions {
   readonly isOwn?: IsOwnField;
   /** Role → class. The story may name a handler of these classes that never acts. */
   readonly ownRoles?: Contract['roles'];
-  /** Whether to add the earlier outputs or answers of the last one's kind. The tests of a lab name such events themselves. */
+  /** Whether to add the earlier outputs or answers of the last one's kind. An example, or a test of a lab, names such events itself. */
   readonly showsRivals?: boolean;
 }
 
