@@ -49,6 +49,12 @@ export function actDescribedBy(
   return ofSubject ?? lastOf(subject, acts);
 }
 
+/** The act behind the evidence that a test has passed. */
+export function actOf(evidence: Act | Operation, acts: readonly Act[]): Act | undefined {
+  if (!('invokedAtMs' in evidence)) return evidence;
+  return acts.findLast((act) => 'id' in act && act.id === evidence.id);
+}
+
 /** The last act of a node, without later requests; of a node that has never done anything, the request that it ignored. */
 function lastOf(node: string | undefined, acts: readonly Act[]): Act | undefined {
   const own = acts.filter((act) => act.node === node);

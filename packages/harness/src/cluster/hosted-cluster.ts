@@ -25,7 +25,7 @@ import { Causality } from './causality.ts';
 import { inspected } from './inspected.ts';
 import type { ClusterPlace } from './cluster-place.ts';
 import type { Cluster, ClusterSpec, Evidence, Invariant } from './cluster.ts';
-import { actDescribedBy } from './evidence.ts';
+import { actDescribedBy, actOf } from './evidence.ts';
 import { Reads } from './reads.ts';
 import { NO_LAB, type Protocol } from '../contract/contract.ts';
 import { withInputs } from './node-inputs.ts';
@@ -395,15 +395,12 @@ export class HostedCluster<P extends Protocol = Protocol> implements Cluster<P> 
   }
 
   /** The act that shows a failure. */
-  #actAt(sentence: string, at: Act<P> | Operation<P> | undefined): Act<P> | undefined {
-    if (at === undefined) {
-      const { all } = this.#acts;
-      // The tests of a lab pass their evidence, or were tried without it.
-      const isOfLab = this.#hosting.contract.lab !== NO_LAB;
-      const read = isOfLab ? [] : this.#reads.among(all, this.eventCount);
-      return actDescribedBy(sentence, all, this.#operations.all, read) as Act<P> | undefined;
-    }
-    if (!('invokedAtMs' in at)) return at;
-    return this.#acts.all.findLast((act) => 'id' in act && act.id === at.id);
+  #actAt(sentence: string, at: Act<P> | Operation<P> | undefined): Act | undefined {
+    const { all } = this.#acts;
+    if (at !== undefined) return actOf(at, all);
+    // The tests of a lab pass their evidence, or were tried without it.
+    const isOfLab = this.#hosting.contract.lab !== NO_LAB;
+    const read = isOfLab ? [] : this.#reads.among(all, this.eventCount);
+    return actDescribedBy(sentence, all, this.#operations.all, read);
   }
 }
