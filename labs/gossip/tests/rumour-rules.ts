@@ -34,7 +34,7 @@ function learnedAgain(node: NodeId, rumour: string, event: number): string {
 const KEEP_THE_CYCLE =
   'Keep with each rumour the cycle in which you learned it, by your own clock, and never change it. Compare it with the cycle that the message carries: a late message is of an earlier cycle than the present one.';
 
-/** What the cycles of a wrong answer show: that of the contact, that of the answer, and that in which the site learned the rumour. */
+/** Explains a wrong answer by three cycles: those of the contact, of the answer, and of the site's learning of the rumour. */
 function whyWrongAnswer(
   contact: number,
   present: number,

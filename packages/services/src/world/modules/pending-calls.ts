@@ -1,4 +1,4 @@
-// What `debounce` and `throttle` of `node:util` have in common.
+// The parts that `debounce` and `throttle` of `node:util` share.
 import util from 'node:util';
 import { SimulatedPromise } from '../promise.ts';
 
