@@ -174,6 +174,17 @@ test('a storm of a long case delays no message for longer than a usual case may'
   expect(new Set(delays)).toEqual(new Set([1000]));
 });
 
+test.each([1, 2, 3, 4, 5])(
+  'with seed %i, bad links shrink to the one that matters',
+  async (seed) => {
+    const check: Spec['check'] = (_, { faults }) =>
+      !faults.some((fault) => fault.kind === 'link' && fault.from === 'w1' && fault.to === 's1');
+    const wide = scene({ nodes: { writer: 1, store: 7 } });
+    const result = await run(durable({ scene: wide, check }), true, { seed, faultSet: 'storm' });
+    expect(result?.failure?.text).toContain('faults: 1 (');
+  },
+);
+
 test('the faults of a storm are valid, and begin within the case', () => {
   for (const withinMs of [100, 2000, 60_001]) {
     const faults = faultPlanSchema.parse(faultsOf({ withinMs }));

@@ -2,12 +2,12 @@ import type { Fault } from '@netsplit/simulator';
 import fc from 'fast-check';
 import { essentialRecords } from './essential-list.ts';
 import type { FaultArbitrary } from './fault-arbitrary.ts';
-import { choice, shareOf, shuffled } from './pick.ts';
+import { choice, shuffled } from './pick.ts';
 
 /** Each link takes two events. In a larger cluster, the links of the other nodes stay good. */
 const MOST_NODES = 10;
-/** A case shrinks by groups of links, because their number is not known when it is drawn. */
-const GROUPS = 64;
+/** The size of the cluster is not known when the fault is drawn, so each pair of places in the largest one gets a number. */
+const LINKS = MOST_NODES * MOST_NODES;
 
 /** No usual case delays a message for longer, and a protocol may rely on that. */
 const LONGEST_MS = 1000;
@@ -27,13 +27,13 @@ export function badLinks({ loses, duplicates, delays }: Admitted): FaultArbitrar
     draw: (withinMs) =>
       fc
         .record({
-          groups: essentialRecords(GROUPS, GROUPS),
+          links: essentialRecords(LINKS, LINKS),
           lossProbability: oneOf(loses, 0, 0.1, 0.3, 0.5),
           duplicateProbability: oneOf(duplicates, 0, 0.1, 0.4),
           medianShare: oneOf(delays, 0.005, 0.015, 0.04, 0.08),
           order: choice(),
         })
-        .map(({ groups, order, lossProbability, duplicateProbability, medianShare }) => (place) => {
+        .map(({ links, order, lossProbability, duplicateProbability, medianShare }) => (place) => {
           const maxMs = Math.min(Math.ceil(withinMs / 4), LONGEST_MS);
           const medianMs = Math.ceil(Math.min(withinMs, 2 * LONGEST_MS) * medianShare);
           const conditions = {
@@ -45,14 +45,12 @@ export function badLinks({ loses, duplicates, delays }: Admitted): FaultArbitrar
           };
           const forMs = withinMs - maxMs;
           if (forMs <= 0 || Object.keys(conditions).length === 0) return undefined;
-          const nodes = shuffled(place, order).slice(0, MOST_NODES);
-          const kept = new Set(groups);
-          return nodes.flatMap((from) =>
-            nodes
-              .filter((to) => to !== from)
-              .filter((to) => kept.has(Math.floor(shareOf(place, from, to, order) * GROUPS)))
-              .map((to): Fault => ({ kind: 'link', atMs: 0, from, to, ...conditions, forMs })),
-          );
+          const nodes = shuffled(place, order);
+          return links.flatMap((link): Fault[] => {
+            const [from, to] = [nodes[Math.floor(link / MOST_NODES)], nodes[link % MOST_NODES]];
+            if (from === undefined || to === undefined || from === to) return [];
+            return [{ kind: 'link', atMs: 0, from, to, ...conditions, forMs }];
+          });
         }),
   };
 }
