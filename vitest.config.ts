@@ -46,7 +46,9 @@ const SLOW_IN_BASE = {
 };
 
 /** The slowest test files of the packages that run labs. */
-const SLOW_IN_HARNESS = { 'packages/harness': ['fault-arbitraries', 'swarm', 'test-program'] };
+const SLOW_IN_HARNESS = {
+  'packages/harness': ['fault-arbitraries', 'storm', 'swarm', 'test-program'],
+};
 const SLOW_IN_LANGUAGES = { 'packages/languages': ['first-contact', 'mistranslation'] };
 
 /** The slow files of these workspaces, unless their workspace or one of these dependencies has changed. */
