@@ -333,6 +333,17 @@ test('an early output that a check has read does not hide a later answer', async
   expect(report.trim()).toMatch(/answered r2: 1$/);
 });
 
+test('a check that returns false is not taken to have read the operations', async () => {
+  const report = await ofAmbitious({
+    async check(cluster) {
+      cluster.request('s1', { kind: 'read' });
+      await cluster.runFor(100);
+      return cluster.outputs('leads').length < 2;
+    },
+  });
+  expect(report.trim()).toMatch(BOTH_LEADERS);
+});
+
 test('the story of a check that has read the operations ends at the last answer', async () => {
   const report = await ofAmbitious({
     check: ({ operations }) => operations.every(({ response }) => response !== 1),

@@ -40,7 +40,9 @@ export async function runCase<P extends Protocol>(
     const returned = await spec.check?.(cluster, scene);
     const complaint = complaintOf(returned) ?? doubtOf(returned);
     if (complaint !== undefined) {
-      const culprit = culpritIn(returned, cluster.operations);
+      // Only a checker's result has a culprit. A needless look at the operations would count as that of the check.
+      const culprit =
+        typeof returned === 'object' ? culpritIn(returned, cluster.operations) : undefined;
       cluster.expect(false, complaint + (culprit?.words ?? ''), culprit?.operation);
     }
   } catch (thrown) {
