@@ -105,6 +105,7 @@ export function scene<P extends Protocol>(spec: SceneSpec<P>): Scene<P> {
       ingredients.length === 0
         ? withBursts(usual, withinMs, delayMs)
         : storm(ingredients, withinMs, delayMs);
+    // A bias would put a third of all moments at the ends of the case.
     return fc.noBias(casesOf(spec, stormy, withinMs, STORM_OPERATIONS));
   };
   return {

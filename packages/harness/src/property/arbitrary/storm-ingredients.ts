@@ -33,7 +33,7 @@ function ofList(faults: readonly FaultArbitrary[]): readonly Ingredient[] {
 }
 
 function ofSwarm(swarm: Swarm, withinMs: number): readonly Ingredient[] {
-  const admitted = new Map(kindsOf(swarm, 'swarm', withinMs).map((fault) => [fault.kind, fault]));
+  const admitted = new Set(kindsOf(swarm, 'swarm', withinMs).map(({ kind }) => kind));
   const has = (kind: SwarmKind): boolean => admitted.has(kind);
   const links = { loses: has('loss'), duplicates: has('duplication'), delays: has('delay') };
   // Torn writes would fail most code without checksums, and hide its other mistakes.

@@ -13,7 +13,7 @@ export interface Ingredient {
   readonly chance: number;
   /** The most faults of this kind in one storm. */
   readonly most: number;
-  /** The longest default duration, as a share of the case. Every other storm has a tenth of it. Without one, the fault times itself. */
+  /** The longest default duration, as a share of the case, below a half. Every other storm has a tenth of it. Without one, the fault times itself. */
   readonly longest?: number;
   /** Whether some storms spare all nodes but those of one role. */
   readonly isByRole?: boolean;
@@ -37,26 +37,23 @@ export function storm(
   delayMs: number | undefined,
 ): Arbitrary<DrawnPlan> {
   const shape = fc.tuple(bursts(withinMs, delayMs), ...ingredients.map(portion));
-  // A bias would put a third of all moments at the ends of the case.
-  return fc.noBias(
-    fc.noShrink(shape).chain(([timing, ...drawn]) => {
-      const portions = drawn.filter(({ count }) => count > 0);
-      const rates = Object.fromEntries(portions.map(({ fault, count }) => [fault.kind, count]));
-      const mostFaults = portions.reduce((sum, { count }) => sum + count, 0);
-      const lists = portions.map((one) =>
-        essentialList(
-          timed(one, timing, withinMs),
-          [0, one.count],
-          [Math.ceil(one.count / 2), one.count],
-        ),
-      );
-      return fc.tuple(...lists).map((faults) => ({
-        options: { set: 'storm' as const, mostFaults, rates },
-        faults: faults.flat(),
-        timeOfRequest: timeOfRequest(timing),
-      }));
-    }),
-  );
+  return fc.noShrink(shape).chain(([timing, ...drawn]) => {
+    const portions = drawn.filter(({ count }) => count > 0);
+    const rates = Object.fromEntries(portions.map(({ fault, count }) => [fault.kind, count]));
+    const mostFaults = portions.reduce((sum, { count }) => sum + count, 0);
+    const lists = portions.map((one) =>
+      essentialList(
+        timed(one, timing, withinMs),
+        [0, one.count],
+        [Math.ceil(one.count / 2), one.count],
+      ),
+    );
+    return fc.tuple(...lists).map((faults) => ({
+      options: { set: 'storm' as const, mostFaults, rates },
+      faults: faults.flat(),
+      timeOfRequest: timeOfRequest(timing),
+    }));
+  });
 }
 
 /** The faults of another plan, with requests that come in bursts. */
@@ -66,7 +63,7 @@ export function withBursts(
   delayMs: number | undefined,
 ): Arbitrary<DrawnPlan> {
   return fc
-    .tuple(plan, fc.noBias(fc.noShrink(bursts(withinMs, delayMs))))
+    .tuple(plan, fc.noShrink(bursts(withinMs, delayMs)))
     .map(([drawn, timing]) => ({ ...drawn, timeOfRequest: timeOfRequest(timing) }));
 }
 
@@ -111,10 +108,10 @@ function portion(ingredient: Ingredient): Arbitrary<Portion> {
 function timed(one: Portion, timing: Bursts, withinMs: number): Arbitrary<PlacedFault> {
   const { fault, longest, isShort, isByRole = false, role } = one;
   if (longest === undefined) return fault.draw(withinMs);
-  const spanMs = Math.min(withinMs, Math.ceil((withinMs * longest) / (isShort ? 10 : 1)));
+  const spanMs = Math.ceil((withinMs * longest) / (isShort ? 10 : 1));
   // The fault begins within one span, and by default ends within the next.
   return fc
-    .tuple(moment(Math.max(0, withinMs - 2 * spanMs)), fault.draw(spanMs))
+    .tuple(moment(withinMs - 2 * spanMs), fault.draw(spanMs))
     .map(([fromMs, placed]) => (place) => {
       const records = [placed(isByRole ? narrowed(place, role) : place) ?? []].flat();
       return records.map((record) => ({
