@@ -1,6 +1,6 @@
 import type { LabTest, Subject } from '@netsplit/harness';
 
-/** A small protocol with a property that leaves the operations, the network and the faults to the defaults. */
+/** A small protocol with a property that leaves the operations, the network and the number of faults to the defaults. */
 export interface Specimen<Mistake extends string = string> {
   readonly name: string;
   readonly property: LabTest;
