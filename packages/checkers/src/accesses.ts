@@ -87,6 +87,15 @@ function withSources(lines: readonly Access[][], writes: ReadonlyMap<string, Acc
   return { lines: counted, sources, thinAir };
 }
 
+/** A write that failed, with the key and the value of a read. */
+export function failedWriteOf(read: Access, history: History): Operation | undefined {
+  return history.find((operation) => {
+    if (operation.outcome !== 'fail') return false;
+    const access = accessOf(operation);
+    return 'kind' in access && access.kind === 'write' && versionOf(access) === versionOf(read);
+  });
+}
+
 function accessOf(operation: Operation): Access | { readonly unclear: string } {
   const { kind, key, value } = operation.input as { kind: string; key?: string; value?: unknown };
   const common = { operation, key: key ?? '' };

@@ -110,6 +110,17 @@ describe('causal consistency', () => {
     expect(patternOf('a: r x 1; w y 1', 'b: r y 1; w x 1')).toBe('CyclicCO');
   });
 
+  test('names the failed write whose value a read returns', () => {
+    const history = historyOf('a: w y 1; w x 1', 'b: r x 1').map((operation): Operation =>
+      operation.process === 'a' ? { ...operation, outcome: 'fail' } : operation,
+    );
+    expect(checkCausalConsistency(history)).toMatchObject({
+      pattern: 'ThinAirRead',
+      why: expect.stringContaining('a write that failed'),
+      operations: [{ id: 'a1' }, { id: 'b0' }],
+    });
+  });
+
   test('lets an open write have happened, or not', () => {
     const history = (read: string) =>
       historyOf('a: w x 1', `b: ${read}`).map((operation): Operation => {

@@ -1,5 +1,5 @@
 import { type AnyHistory, asHistory } from '../readers/client-history.ts';
-import { type Accesses, accessesOf } from '../accesses.ts';
+import { type Accesses, accessesOf, failedWriteOf } from '../accesses.ts';
 import { type Budget, DEFAULT_MAX_BYTES } from '../budget.ts';
 import { type Link, type Ordering, violation, type Violation } from '../ordering.ts';
 import { bytesOfClocks, type CausalEdge, CausalOrder, IN_PROCESS } from './order.ts';
@@ -28,8 +28,17 @@ export function checkCausalConsistency(
   if ('unclear' in accesses) return { verdict: 'unknown', why: accesses.unclear };
   const [invented] = accesses.thinAir;
   if (invented !== undefined) {
-    const why = 'A read returns what nobody wrote.';
-    return violation('ThinAirRead', why, [], [invented.operation]);
+    const failed = failedWriteOf(invented, history);
+    if (failed === undefined)
+      return violation(
+        'ThinAirRead',
+        'A read returns what nobody wrote.',
+        [],
+        [invented.operation],
+      );
+    const why =
+      'A read returns the value of a write that failed. If such a write may still take effect, its outcome is info.';
+    return violation('ThinAirRead', why, [], [failed, invented.operation]);
   }
   const bytes = bytesOfClocks(accesses);
   if (bytes > maxBytes) {
