@@ -250,3 +250,16 @@ test('a level in the place of the options is refused', () => {
   expect(() => checkIsolation([], 'strict-serializable' as never)).toThrow('{ level:');
   expect(checkIsolation([], 'serializable' as never).verdict).toBe('holds');
 });
+
+test.each(['value,value', 'value, Value', 'value,start'])(
+  'a table with the further columns %s is refused',
+  (titles) => {
+    const text = `client,op,start,end,${titles}\na,write,1,2,1,1`;
+    expect(() => readHistoryFile(text, 'register')).toThrow(/two columns have the title/);
+  },
+);
+
+test('a table may repeat a title that is not read, or leave titles empty', () => {
+  const text = 'client,op,start,end,value,note,note,,\na,write,1,2,1,b,c,,';
+  expect(readHistory(text, 'register')).toHaveLength(1);
+});

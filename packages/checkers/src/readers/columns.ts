@@ -24,6 +24,28 @@ export function checkedNames(
   throw new HistoryFileError(line, `${start} and ${end} have different units: convert one of them`);
 }
 
+/**
+ * Of two columns with one title, only one would be read.
+ *
+ * @param isAllRead the model takes every column
+ * @throws {HistoryFileError} if the title of a column that is read repeats
+ */
+export function expectDistinct(titles: readonly string[], isAllRead: boolean, line: number): void {
+  const names = fieldNames(titles);
+  // Only the names of fields are read without regard to capitals.
+  const repeated = titles.find((title, at) => {
+    const isField = isReadColumn(names[at] ?? '');
+    const isTwin = (other: string) =>
+      isField ? other.toLowerCase() === title.toLowerCase() : isAllRead && other === title;
+    return title !== '' && titles.filter(isTwin).length > 1;
+  });
+  if (repeated !== undefined)
+    throw new HistoryFileError(
+      line,
+      `two columns have the title ${repeated}: rename or remove one`,
+    );
+}
+
 /** The readers take these columns by their own titles. */
 const ALSO_READ = /^(isFound|owner)$/i;
 

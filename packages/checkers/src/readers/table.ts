@@ -1,7 +1,7 @@
 import { CsvError, parse } from 'csv-parse/sync';
 import { withFoundDecided } from './answer.ts';
 import { type EventLog, eventOf, inOrder } from './event.ts';
-import { checkedNames, noteOnColumn } from './columns.ts';
+import { checkedNames, expectDistinct, noteOnColumn } from './columns.ts';
 import { aliasesOf, fieldNames } from './field-names.ts';
 import { isNullText } from './missing-key.ts';
 import { isEntryType } from './pairing.ts';
@@ -42,7 +42,7 @@ export function looksLikeTable(text: string): boolean {
  */
 export function readTable(text: string, model: Vocabulary): EventLog | WholeOperations {
   const written = withFoundDecided(
-    (isFlag) => rowsOf(text, isFlag && model !== 'own'),
+    (isFlag) => rowsOf(text, model, isFlag && model !== 'own'),
     ({ cells }) => cells,
   );
   const rows = model === 'own' ? written : withPlainNulls(written, model);
@@ -120,7 +120,7 @@ function operationsOf(
   return wholeOperations(record, model);
 }
 
-function rowsOf(text: string, isFoundAFlag: boolean): Row[] {
+function rowsOf(text: string, model: Vocabulary, isFoundAFlag: boolean): Row[] {
   const above = Math.max(0, headIn(text));
   const head = text.split('\n', above + 1)[above] ?? '';
   try {
@@ -132,7 +132,10 @@ function rowsOf(text: string, isFoundAFlag: boolean): Row[] {
       skip_empty_lines: true,
       skip_records_with_empty_values: true,
       delimiter: separatorOf(head),
-      columns: (titles: string[]) => checkedNames(titles, isFoundAFlag, above + 1),
+      columns: (titles: string[]) => {
+        expectDistinct(titles, model === 'own', above + 1);
+        return checkedNames(titles, isFoundAFlag, above + 1);
+      },
     }) as unknown as { record: Record<string, string>; info: { lines: number } }[];
     const cellsOf = separatorOf(head) === ';' ? withDecimalPoints : (cells: Row['cells']) => cells;
     return records.map(({ record, info }) => ({ cells: cellsOf(record), line: info.lines }));
