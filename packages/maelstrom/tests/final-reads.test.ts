@@ -147,3 +147,37 @@ test.each(['seq-kv', 'lww-kv'])(
     expect((await run('txn-rw-register', store, changes)).report).toBe('');
   },
 );
+
+describe('a log whose polls take time for each key', () => {
+  const log = (msPerKey: number) =>
+    asyncProgram(() => {
+      const logs = new Map<unknown, Value[]>();
+      const committed = {};
+      return {
+        send({ key, msg = null }) {
+          const entries = logs.get(key) ?? [];
+          logs.set(key, entries);
+          return { offset: entries.push([entries.length, msg]) - 1 };
+        },
+        async poll({ offsets }) {
+          const asked = Object.entries(offsets as Record<string, number>);
+          // The clients' own polls have at most three keys, and stay quick.
+          await new Promise((done) => setTimeout(done, Math.max(0, asked.length - 3) * msPerKey));
+          const pairs = asked.map(([key, at]) => [key, logs.get(key)?.slice(at) ?? []]);
+          return { msgs: Object.fromEntries(pairs) as Body };
+        },
+        commit_offsets: ({ offsets }) => (Object.assign(committed, offsets), {}),
+        list_committed_offsets: () => ({ offsets: committed }),
+      };
+    });
+  const changes = { nodes: ['n0'], maxWritesPerKey: 2, rate: 100, timeLimitMs: 1500 };
+
+  test('it is valid although one poll of all keys would time out', async () => {
+    expect((await run('kafka', log(300), changes)).report).toBe('');
+  });
+
+  test('a final poll that times out is not taken for a lost message', async () => {
+    const { report } = await run('kafka', log(6000), changes);
+    expect(report).toMatch(/^The final read of n0 did not succeed/);
+  });
+});

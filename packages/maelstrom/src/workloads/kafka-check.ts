@@ -1,10 +1,12 @@
 import type { Value } from '@netsplit/checkers';
 import * as z from 'zod';
+import { parseExactly } from '../protocol/exact-json.ts';
 import { type Body, shown } from '../protocol/message.ts';
 import {
   anyValue,
   type Call,
   type Finding,
+  INDEFINITE_ERRORS,
   integer,
   invalid,
   listOf,
@@ -44,15 +46,22 @@ interface Log {
 export function checkLogs(history: readonly Call[]): Finding | undefined {
   const logs = logsOf(history);
   const finals = history.filter(({ isFinal }) => isFinal);
-  const nodes = [...new Set(finals.map(({ node }) => node))];
-  const lastListings = succeeded(finals, 'list_committed_offsets');
+  // The final reads of a node end at a request that fails. They then prove no loss.
+  const nodes = [...Map.groupBy(finals, ({ node }) => node)]
+    .filter(([, calls]) => calls.at(-1)?.outcome === 'ok')
+    .map(([node]) => node);
+  const lastListings = new Map<string, Call[]>();
+  for (const call of succeeded(finals, 'list_committed_offsets')) {
+    for (const key of call.request['keys'] as readonly string[])
+      lastListings.set(key, [...(lastListings.get(key) ?? []), call]);
+  }
   for (const check of [
     checkEntries,
     checkSends,
     checkPolls,
     checkListings,
     (log: Log) => checkAllPolled(log, nodes),
-    (log: Log) => checkCommitsKept(log, lastListings),
+    (log: Log) => checkCommitsKept(log, lastListings.get(log.key) ?? []),
   ]) {
     for (const log of logs) {
       const finding = check(log);
@@ -122,6 +131,8 @@ function entriesOf(log: Log): Entry[] {
   ];
 }
 
+const SAME_OFFSET = 'A poll has to return each message with the offset that its send got.';
+
 function checkEntries(log: Log): Finding | undefined {
   const byOffset = new Map<bigint, Entry>();
   const byMessage = new Map<Value, Entry>();
@@ -129,21 +140,33 @@ function checkEntries(log: Log): Finding | undefined {
     const { offset, message, call } = entry;
     const send = log.sends.get(message);
     const why = whyUnreadable(send, call);
-    if (why !== undefined)
-      return invalid(`a poll returned the message ${shown(message)}, but ${why}.`, [send, call]);
+    if (why !== undefined) {
+      const finding = invalid(`a poll returned the message ${shown(message)}, but ${why}.`, [
+        send,
+        call,
+      ]);
+      const advice =
+        send?.outcome === 'fail'
+          ? INDEFINITE_ERRORS
+          : log.sends.has(Number(offset))
+            ? 'Each pair of a poll has the offset first, and then the message.'
+            : 'If an offset is taken and its message is not stored yet, a poll has to stop before it.';
+      return { ...finding, advice };
+    }
     const rival = byOffset.get(offset) ?? entry;
     if (rival.message !== message) {
-      return invalid(
-        `offset ${offset} has two messages, ${shown(rival.message)} and ${shown(message)}.`,
-        [rival.call, call],
-      );
+      const why = `offset ${offset} has two messages, ${shown(rival.message)} and ${shown(message)}.`;
+      const advice =
+        call.request.type === 'send'
+          ? 'Two sends took the same offset. A node has to take an offset in one step: under a lock of the only owner of the key, or with a cas in lin-kv.'
+          : SAME_OFFSET;
+      return { ...invalid(why, [rival.call, call]), advice };
     }
     const twin = byMessage.get(message) ?? entry;
     if (twin.offset !== offset) {
-      return invalid(
-        `the message ${shown(message)} has two offsets, ${twin.offset} and ${offset}.`,
-        [twin.call, call],
-      );
+      const why = `the message ${shown(message)} has two offsets, ${twin.offset} and ${offset}.`;
+      const advice = `${SAME_OFFSET} A send that is tried again has to append once.`;
+      return { ...invalid(why, [twin.call, call]), advice };
     }
     byOffset.set(offset, rival);
     byMessage.set(message, twin);
@@ -170,21 +193,31 @@ function checkSends({ acknowledged }: Log): Finding | undefined {
 function checkPolls(log: Log): Finding | undefined {
   const known = entriesOf(log);
   for (const { offset: from, entries, call } of log.polls) {
+    // The quoted reply may be cut off before this key.
+    const got = () =>
+      `It asked from offset ${from} on, and got ${shown(entries.map(({ offset }) => parseExactly(String(offset))))}.`;
     let next = from;
     for (const { offset } of entries) {
-      if (offset < next)
-        return invalid(`a poll returned offset ${offset} where ${next} or more was due.`, [call]);
+      if (offset < next) {
+        const why = `a poll returned offset ${offset} where ${next} or more was due. ${got()}`;
+        const advice =
+          offset < from
+            ? 'A poll returns no message before the offset that it asks for.'
+            : 'A poll returns each message once. Sort them by offset.';
+        return { ...invalid(why, [call]), advice };
+      }
       next = offset + 1n;
     }
     const returned = new Set(entries.map(({ offset }) => offset));
-    const skipped = known.find(
-      ({ offset }) => offset >= from && offset < next && !returned.has(offset),
-    );
-    if (skipped !== undefined)
-      return invalid(`a poll skipped the message at offset ${skipped.offset}.`, [
-        skipped.call,
-        call,
-      ]);
+    const [skipped] = known
+      .filter(({ offset }) => offset >= from && offset < next && !returned.has(offset))
+      .toSorted((one, other) => Number(one.offset - other.offset));
+    if (skipped !== undefined) {
+      const why = `a poll skipped the message at offset ${skipped.offset}. ${got()}`;
+      const advice =
+        'A poll begins at the offset that it asks for. It may stop early, and has to stop before an offset whose message is not stored yet.';
+      return { ...invalid(why, [skipped.call, call]), advice };
+    }
   }
   return undefined;
 }
@@ -195,12 +228,19 @@ function checkListings(log: Log): Finding | undefined {
   for (const { offset: listed, call } of log.listings) {
     const highest = log.commits
       .filter((commit) => commit.call.invokedAtMs <= call.endedAtMs)
-      .reduce((most, { offset }) => (offset > most ? offset : most), -1n);
-    const passed = known.find(({ offset }) => offset > highest && offset < listed);
+      .reduce<Position | undefined>(
+        (most, one) => (one.offset > (most?.offset ?? -1n) ? one : most),
+        undefined,
+      );
+    const passed = known.find(({ offset }) => offset > (highest?.offset ?? -1n) && offset < listed);
     if (passed === undefined) continue;
+    const before =
+      highest === undefined
+        ? 'The key had no commit until then.'
+        : `The highest commit until then was of offset ${highest.offset}.`;
     return invalid(
-      `${call.node} listed ${listed} as committed, but no client had committed offset ${passed.offset}.`,
-      [passed.call, call],
+      `${call.node} listed ${listed} as committed, but no client had committed offset ${passed.offset}. ${before}`,
+      [highest?.call ?? passed.call, call],
     );
   }
   return undefined;
