@@ -126,7 +126,7 @@ describe('counters', () => {
     ],
     [
       'a refused addition that does not explain the sum',
-      /^invalid .*No node has the right sum/,
+      /^invalid .*The nodes agree on a wrong sum/,
       add(2),
       error(14, add(3)),
       final(read(4)),

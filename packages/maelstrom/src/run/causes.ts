@@ -2,28 +2,56 @@
 
 import { type Fault, faultLabel } from '@netsplit/simulator';
 import type { Call, Finding, Lack } from '../workloads/workload.ts';
+import type { ServiceReads } from './service-reads.ts';
 
 /** A program may collect writes for this long before it passes them on. */
 const BATCH_MS = 1000;
 
-/**
- * @param faults with the times of the history
- * @param staleReadsOf the sentences about a node's last reads of a service that were stale
- */
-export function explained(
-  { lack, ...finding }: Finding,
-  faults: readonly Fault[],
-  staleReadsOf: (node: string) => readonly string[],
-): Finding {
-  if (lack === undefined) return finding;
-  const [stale] = lack.nodes.flatMap(staleReadsOf);
+/** A machine that holds up the simulator for this long also holds up the programs, so they may miss a deadline. */
+const OVERLOAD_MS = 5000;
+
+interface RunFacts {
+  /** With the times of the history. */
+  readonly faults: readonly Fault[];
+  readonly serviceReads: ServiceReads;
+  /** There are several nodes, and none sent a message to another one or to a service. */
+  readonly isSilent: boolean;
+  readonly stalledMs: number;
+}
+
+export function explained({ lack, suspects, ...finding }: Finding, facts: RunFacts): Finding {
+  const advised = (advice: string | undefined): Finding =>
+    advice === undefined ? finding : { ...finding, advice };
+  if (lack === undefined && suspects === undefined) return finding;
+  const { faults, serviceReads, isSilent, stalledMs } = facts;
+  if (isSilent) {
+    return advised(
+      'The nodes sent no message to each other or to a service, so each one knows only the writes of its own clients.',
+    );
+  }
+  if (lack === undefined) {
+    const [stale] = (suspects ?? []).flatMap((call) => serviceReads.staleReadDuring(call) ?? []);
+    return advised(stale && `${stale} Of the stores, only lin-kv is always current.`);
+  }
+  const [stale] = lack.nodes.flatMap((node) => serviceReads.staleReadsOf(node));
+  if (stale !== undefined) {
+    return advised(
+      `${stale} An answer is sure to be current only if its node has just changed a value in that service. A write or cas of the value that the key already has changes none.`,
+    );
+  }
+  if (stalledMs >= OVERLOAD_MS) {
+    const advice =
+      'The machine was overloaded, so the missing writes may only be late. Lower --rate or --node-count, raise --recovery-time, or look for nodes that send in a loop.';
+    return { ...finding, verdict: 'unknown', advice };
+  }
   const crashes = faults.filter((fault) => fault.kind === 'crash');
   const own = crashes.filter(({ node }) => lack.nodes.includes(node));
-  const advice =
-    stale === undefined
-      ? (restartAfter(lack, own) ?? lossDuring(lack, faults) ?? restartAfter(lack, crashes))
-      : `${stale} An answer is sure to be current only if its node has just changed a value in that service. A cas to the same value changes none.`;
-  return advice === undefined ? finding : { ...finding, advice };
+  return advised(
+    restartAfter(lack, own) ??
+      lossDuring(lack, faults) ??
+      restartAfter(lack, crashes) ??
+      (serviceReads.isUsed ? lack.withService : undefined),
+  );
 }
 
 function restartAfter({ writes }: Lack, crashes: readonly Fault[]): string | undefined {

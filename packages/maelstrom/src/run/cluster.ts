@@ -145,12 +145,7 @@ export class Cluster {
         const message = unpacked(from, context.id, carried);
         // Two services would answer each other for ever.
         if (Object.hasOwn(SERVICES, message.src)) return;
-        const reply = this.serviceReads.answer(
-          service,
-          context,
-          message,
-          this.simulation.eventCount,
-        );
+        const reply = this.serviceReads.answer(service, context, message, this.simulation);
         this.#send(context, replyTo(message, reply));
       },
     });

@@ -49,6 +49,12 @@ export function resultOf(
   });
   const stableLatencyMs = spread(workload.stableLatenciesMs?.(history) ?? []);
   const verdict = verdictOf(findings);
-  const warnings = verdict === 'valid' && counts.faultCount === 0 ? idleNodeWarnings(history) : [];
+  const warnings =
+    verdict === 'valid'
+      ? [
+          ...(counts.faultCount === 0 ? idleNodeWarnings(history) : []),
+          ...(workload.warnings?.(history) ?? []),
+        ]
+      : [];
   return { verdict, findings, warnings, history, requests, ...counts, stableLatencyMs };
 }

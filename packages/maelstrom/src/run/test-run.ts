@@ -83,12 +83,17 @@ class TestRun {
     });
     phase?.('checking the history');
     const history = this.#history.toSorted((one, other) => one.invokedAtMs - other.invokedAtMs);
+    const { serviceReads, messageCount, pacer } = this.#cluster;
+    const facts = {
+      faults: this.#faults.flat(),
+      serviceReads,
+      isSilent: messageCount === 0 && this.#settings.nodes.length > 1,
+      stalledMs: pacer.stalledMs,
+    };
     const findings =
       early === undefined
         ? judge(this.#workload, history, this.#settings, this.#silenceHints()).map((finding) =>
-            explained(finding, this.#faults.flat(), (node) =>
-              this.#cluster.serviceReads.staleReadsOf(node),
-            ),
+            explained(finding, facts),
           )
         : [early];
     for (const { verdict, why, advice, event = simulation.eventCount } of findings) {
@@ -97,8 +102,8 @@ class TestRun {
     }
     simulation.close();
     return resultOf(this.#workload, history, findings, {
-      messageCount: this.#cluster.messageCount,
-      stalledMs: this.#cluster.pacer.stalledMs,
+      messageCount,
+      stalledMs: pacer.stalledMs,
       faultCount: this.#faults.filter(([first]) => (first?.atMs ?? 0) <= simulation.nowMs).length,
     });
   }

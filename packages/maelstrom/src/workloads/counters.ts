@@ -76,11 +76,21 @@ function checkFinalReads(history: readonly Call[]): Finding | undefined {
           ]),
     ],
   );
+  const right = finals.find(isPossible);
+  if (right !== undefined) {
+    const advice = `${right.node} has the right sum, but ${wrong.node} has not learnt it within --recovery-time. A node has to learn of additions at other nodes, also when its own clients add nothing more.`;
+    return { ...finding, advice, lack: { nodes: [wrong.node], writes: [] } };
+  }
+  const isAgreed = finals.every((read) => valueOf(read) === valueOf(wrong));
+  const fact = isAgreed ? 'The nodes agree on a wrong sum.' : 'No node has the right sum.';
+  const mayDropNegatives =
+    isAgreed && valueOf(wrong) > sum && succeeded(history, 'add').some((add) => deltaOf(add) < 0);
+  const advice = mayDropNegatives
+    ? `${fact} It is too high. A merge that takes the larger total drops negative additions: keep a second total for them.`
+    : `${fact} A node has to send an addition, or its total, again until it is confirmed. Each addition has to count once, even if it arrives twice.`;
+  const withService = `${fact} Additions to a shared key overwrite each other, unless each is a cas that the node tries again after error 22. In lww-kv even a cas can be lost.`;
   // The node that got the last addition has no reason for a stale read.
-  if (finals.some(isPossible)) return { ...finding, lack: { nodes: [wrong.node], writes: [] } };
-  const advice =
-    'No node has the right sum. Each addition has to reach every node, and to count once even if it is sent again. Additions to a shared key need cas: with a read and a write, they overwrite each other.';
-  return { ...finding, advice, lack: { nodes: [], writes: [] } };
+  return { ...finding, advice, lack: { nodes: [], writes: [], withService } };
 }
 
 /** An earlier read may miss any addition, but it counts none twice, and none before its request. */

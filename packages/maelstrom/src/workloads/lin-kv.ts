@@ -10,16 +10,9 @@ import * as z from 'zod';
 import { ERROR_CODES } from '../protocol/error-codes.ts';
 import type { Settings } from '../settings.ts';
 import { KeyPool } from './key-pool.ts';
+import { causeOf, isSwapOfMissingKey } from './lin-kv-causes.ts';
 import { checkKeys } from './linearizable.ts';
-import {
-  anyValue,
-  type Call,
-  type Finding,
-  INDEFINITE_ERRORS,
-  operationOf,
-  withRefusalsOpen,
-  type Workload,
-} from './workload.ts';
+import { anyValue, type Call, type Finding, operationOf, type Workload } from './workload.ts';
 
 /** Few values, so that a compare-and-set often succeeds. */
 const VALUES = 5;
@@ -49,45 +42,25 @@ export function linKv(
     check(history) {
       const finding = checkCalls(history, budget);
       if (finding?.verdict !== 'invalid') return finding;
-      const cause = WRONG_ERRORS.find(({ mend }) => {
-        const mended = mend(history);
-        const isChanged = mended.some((call, at) => call !== history[at]);
-        return isChanged && checkCalls(mended, { ...budget, maxMs: 5000 }) === undefined;
-      });
-      return cause === undefined ? finding : { ...finding, advice: cause.advice };
+      const advice = causeOf(
+        history,
+        (mended, model) => checkCalls(mended, { ...budget, maxMs: 3000 }, model) === undefined,
+      );
+      return advice === undefined ? finding : { ...finding, advice };
     },
   };
 }
 
-/** A program may keep its keys rightly, and choose the wrong error. `mend` puts the right one into a history. */
-const WRONG_ERRORS = [
-  {
-    mend: withRefusalsOpen,
-    advice: `The history is linearizable if some writes took effect although they got a definite error. ${INDEFINITE_ERRORS}`,
-  },
-  {
-    mend: (history: readonly Call[]): Call[] =>
-      history.map((call) =>
-        isSwapOfMissingKey(call)
-          ? { ...call, reply: { type: 'error', code: ERROR_CODES.preconditionFailed } }
-          : call,
-      ),
-    advice:
-      'Error 20 says that the key does not exist. The history is linearizable if a cas got that error for a key with another value. Answer error 22 there.',
-  },
-] as const;
-
-function isSwapOfMissingKey({ request, reply }: Call): boolean {
-  const isMissing = reply?.['type'] === 'error' && reply['code'] === ERROR_CODES.keyDoesNotExist;
-  return request.type === 'cas' && isMissing;
-}
-
-function checkCalls(history: readonly Call[], budget: Budget | undefined): Finding | undefined {
+function checkCalls(
+  history: readonly Call[],
+  budget: Budget | undefined,
+  model = casRegister(),
+): Finding | undefined {
   const operations = history.map((call, id) => {
     const [input, output] = meaningOf(call);
     return operationOf(call, id, { ...input, key: textOf(call.request['key']) }, output);
   });
-  return checkKeys(operations, keyed(casRegister()), (id) => history[id], budget);
+  return checkKeys(operations, keyed(model), (id) => history[id], budget);
 }
 
 function meaningOf(call: Call): [RegisterInput, Value] {

@@ -25,6 +25,7 @@ export function checkKeys<State, Input, Output>(
   const { partition, prefix, state, culprit } = result;
   const lines = (some: History) =>
     some.flatMap(({ id }) => callOf(Number(id)) ?? []).map((call) => `  ${told(call)}`);
+  const wrong = callOf(Number(culprit.id));
   const ending = prefix.slice(-4);
   // The reader needs the operation that wrote the value.
   const changeAt = prefix.findLastIndex(
@@ -43,6 +44,7 @@ export function checkKeys<State, Input, Output>(
       `The key holds ${state} at that point, and no order explains this reply:`,
       ...lines([culprit]),
     ],
-    event: callOf(Number(culprit.id))?.event,
+    event: wrong?.event,
+    suspects: wrong === undefined ? [] : [wrong],
   };
 }

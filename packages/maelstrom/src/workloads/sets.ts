@@ -41,6 +41,7 @@ export function growingSet(words: SetWords): Workload {
       ask(draws.below(2) === 0 ? { type: 'read' } : { type: words.add, [words.element]: next++ }),
     finish: (ask) => ask({ type: 'read' }),
     check: (history) => check(history, words),
+    warnings: (history) => repetitionIn(history, words),
     stableLatenciesMs: (history) => stableLatenciesMs(history, words),
   };
 }
@@ -83,10 +84,43 @@ function check(history: readonly Call[], words: SetWords): Finding | undefined {
     const where = `Nodes whose final read has ${shown(lost[0])}: ${holders.map(({ node }) => node).join(', ') || 'none'}.`;
     return {
       ...invalid(why, [proofs.get(lost[0]), read], [where]),
-      lack: { nodes: [read.node], writes: lost.flatMap((element) => adds.get(element) ?? []) },
+      advice:
+        holders.length === 0
+          ? `No node has ${shown(lost[0])} in the end, so a node has dropped it. A node has to take the union of its own set and the one that it gets.`
+          : missingPath(read, [...adds.values()], words),
+      lack: {
+        nodes: [read.node],
+        writes: lost.flatMap((element) => adds.get(element) ?? []),
+        otherwise: `If it does, check that it never gives up, and that a confirmation clears only the ${words.element}s that it confirms.`,
+      },
     };
   }
   return undefined;
+}
+
+/** Names the nodes from which nothing has reached the node of a final read. */
+function missingPath(read: Call, adds: readonly Call[], words: SetWords): string {
+  const present = elementsOf(read, words);
+  const others = adds.filter(({ node, outcome }) => node !== read.node && outcome === 'ok');
+  const cutOff = [...Map.groupBy(others, ({ node }) => node)]
+    .filter(([, calls]) => !calls.some(({ request }) => present.has(request[words.element])))
+    .map(([node]) => node);
+  return cutOff.length === 0
+    ? `Some ${words.element}s of every node reach ${read.node}, so others get lost on the way. A node has to send each one again until it is confirmed, and a confirmation clears only those that it confirms.`
+    : `${read.node} has none of the ${words.element}s that clients sent to ${cutOff.toSorted().join(', ')}. A node that sends only to its neighbours has to send to all of them, and to pass on what it gets from another node.`;
+}
+
+/** Maelstrom passes a read that repeats an element, so this changes no verdict. */
+function repetitionIn(history: readonly Call[], words: SetWords): string[] {
+  for (const read of succeeded(history, 'read')) {
+    const listed = (read.reply?.[words.elements] ?? []) as readonly Value[];
+    if (elementsOf(read, words).size === listed.length) continue;
+    const repeated = listed.find((element, at) => listed.indexOf(element) < at);
+    return [
+      `${read.node} listed the ${words.element} ${shown(repeated)} twice in the read #${read.event}. The workload allows that, but a set has each ${words.element} once.`,
+    ];
+  }
+  return [];
 }
 
 function stableLatenciesMs(history: readonly Call[], words: SetWords): number[] {

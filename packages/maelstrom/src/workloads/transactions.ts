@@ -13,6 +13,7 @@ import {
 import * as z from 'zod';
 import { shown } from '../protocol/message.ts';
 import type { Settings } from '../settings.ts';
+import { CURES } from './anomaly-cures.ts';
 import { checkFinalState } from './final-state.ts';
 import { BUDGET, checkKeys } from './linearizable.ts';
 import { TransactionSource } from './transaction-source.ts';
@@ -96,7 +97,8 @@ function checkReads(history: readonly Call[], write: WriteName): Finding | undef
 function checkLevel(history: readonly Call[], level: IsolationLevel): Finding | undefined {
   const all = history.map((call, id): Transaction => ({
     ...operationOf(call, id, null, null),
-    steps: stepsOf(call),
+    // Keys and values are both numbers, so a sentence has to say which is the key.
+    steps: stepsOf(call).map((step) => ({ ...step, key: `key ${step.key}` })),
   }));
   const { verdict, anomalies, why } = checkIsolation(all, { level, initial: null, ...BUDGET });
   if (verdict === 'holds') return undefined;
@@ -110,15 +112,21 @@ function checkLevel(history: readonly Call[], level: IsolationLevel): Finding | 
   );
   return {
     verdict: 'invalid',
-    why: `The transactions are not ${level}. ${anomaly.name}: ${anomaly.why}.`,
+    why: `The transactions are not ${level}. ${anomaly.name}: ${unquoted(anomaly.why)}.`,
     evidence: [
       ...involved.map(([id, call]) => `transaction ${id}: ${told(call)}`),
       ...anomaly.links.map(
-        (link) => `transaction ${link.from.id} ${link.why} transaction ${link.to.id}`,
+        (link) => `transaction ${link.from.id} ${unquoted(link.why)} transaction ${link.to.id}`,
       ),
     ],
     event: involved.at(-1)?.[1].event,
+    advice: CURES[anomaly.name],
+    ...(anomaly.name === 'realtime' && { suspects: involved.map(([, call]) => call) }),
   };
+}
+
+function unquoted(sentence: string): string {
+  return sentence.replaceAll(/"(key \d+)"/g, '$1');
 }
 
 /** A register on which the steps of a transaction happen at once. */

@@ -35,6 +35,8 @@ export interface Finding {
   /** The event of the trace that shows it. */
   readonly event?: number | undefined;
   readonly lack?: Lack;
+  /** Calls whose replies had to be current. A stale answer of a service may explain them. */
+  readonly suspects?: readonly Call[];
 }
 
 /** Writes that are missing in the end. The faults of the run may explain them. */
@@ -45,6 +47,8 @@ export interface Lack {
   readonly writes: readonly Call[];
   /** Advice for a program that does send its writes again. */
   readonly otherwise?: string;
+  /** Advice for a program that uses a service, in place of that of the finding. */
+  readonly withService?: string;
 }
 
 /** Sends a request. Returns the reply if the request succeeded. */
@@ -70,6 +74,8 @@ export interface Workload {
   readonly allowsLag?: true;
   /** Checks a history whose replies fit their schemas. Undefined if it is right. */
   check(history: readonly Call[]): Finding | undefined;
+  /** Doubts about a history that `check` has passed. */
+  warnings?(history: readonly Call[]): string[];
   stableLatenciesMs?(history: readonly Call[]): number[];
 }
 
