@@ -168,6 +168,7 @@ Play it again  npx netsplit replay .netsplit/explorations/model.trace.ndjson
       const { exitCode, stdout } = await typed(endless, 'explore', 'model.ts', option, value);
       expect(stdout).toContain(words);
       expect(stdout).toContain('? always     small');
+      expect(stdout.includes('add --strategy dives')).toBe(option !== '--depth');
       expect(exitCode).toBe(2);
     }
     const walked = await typed(
@@ -263,6 +264,6 @@ Play it again  npx netsplit replay .netsplit/explorations/model.trace.ndjson
 
   test('a strategy that is none is a wrong call', async () => {
     const { trouble } = await typed(new LoneLab(), 'explore', 'x.ts', '--strategy', 'best');
-    expect(trouble?.message).toContain('--strategy takes breadth, depth, random');
+    expect(trouble?.message).toContain('--strategy takes breadth, depth, dives, random');
   });
 });

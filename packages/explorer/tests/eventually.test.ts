@@ -134,8 +134,8 @@ describe('the search of random graphs', () => {
   const edges = fc.array(fc.uniqueArray(node, { maxLength: 3 }), { minLength: 1, maxLength: 10 });
   const goals = fc.uniqueArray(node, { maxLength: 4 });
 
-  test.each(['breadth', 'depth'] as const)(
-    '%s first agrees with a simple implementation',
+  test.each(['breadth', 'depth', 'dives'] as const)(
+    'the strategy %s agrees with a simple implementation',
     (strategy) => {
       fc.assert(
         fc.property(edges, goals, goals, (edges, goals, bad) => {

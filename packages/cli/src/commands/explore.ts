@@ -6,7 +6,7 @@ import { type Context, examples, type Finish } from '../command.ts';
 import { shownCluster } from './explore/cluster-state.ts';
 import { parseDuration } from '../terminal/duration.ts';
 import type { ExitCode } from '../exit-code.ts';
-import { documentOf, exitCodeOf, sayExploration } from './explore/report.ts';
+import { documentOf, exitCodeOf, sayExploration, sayIfShallow } from './explore/report.ts';
 import { runExploration } from './explore/run.ts';
 import {
   changed,
@@ -90,8 +90,8 @@ export function define(command: Command, context: Context, finish: Finish): void
     .option('--states <n>', 'stop after this many different states', wholeNumber('--states', 1))
     .option('--memory <mb>', 'stop at this memory, in megabytes', wholeNumber('--memory', 1))
     .option('--time <duration>', 'stop after this time: 30s', parseDuration)
-    .option('--strategy <name>', 'breadth, depth or random', strategyNamed, 'breadth')
-    .option('-s, --seed <n>', 'seed of the random walks', wholeNumber('--seed', 0))
+    .option('--strategy <name>', 'breadth, depth, dives or random', strategyNamed, 'breadth')
+    .option('-s, --seed <n>', 'seed of the dives or random walks', wholeNumber('--seed', 0))
     .option('--walks <n>', 'number of random walks (default: 1000)', wholeNumber('--walks', 1))
     .option(
       '--keep-going',
@@ -108,8 +108,8 @@ export function define(command: Command, context: Context, finish: Finish): void
         [`npx netsplit explore ${MODEL}`, 'every run of a model'],
         ['npx netsplit explore my-model.ts --states 1000000 --time 30s', 'within bounds'],
         [
-          'npx netsplit explore my-model.ts --strategy random --seed 7',
-          'a sample of a large model',
+          'npx netsplit explore my-model.ts --strategy dives --time 30s',
+          'long runs of a model that is too large to finish',
         ],
       )}
 
@@ -131,8 +131,11 @@ function explore(
   options: ExploreOptions,
   context: Context,
 ): Promise<ExitCode> {
-  if (options.strategy !== 'random')
-    warnOfUnused(options, ['seed', 'walks'], 'Add --strategy random.', context.terminal);
+  if (options.strategy !== 'random') {
+    const unused =
+      options.strategy === 'dives' ? (['walks'] as const) : (['seed', 'walks'] as const);
+    warnOfUnused(options, unused, 'Add --strategy random.', context.terminal);
+  }
   if (what === undefined) return exploreLab(what, options, context);
   const path = resolve(context.desk.cwd, what);
   const isFile = existsSync(path) && statSync(path).isFile();
@@ -165,6 +168,7 @@ async function exploreFile(
   const result = await runExploration(model, search, terminal);
   terminal.say(terminal.colours.bold(model.name));
   sayExploration(result, terminal);
+  sayIfShallow(result, options.strategy, terminal);
   const traces = await keepModelTraces(loaded, result, desk);
   sayTraces(traces, terminal);
   const about = { file: where.name, model: model.name };
@@ -199,6 +203,7 @@ async function exploreLab(
   terminal.say(dim(clusterText(cluster)));
   const result = await runClusterExploration(subject, cluster, searchOptions(options), terminal);
   sayExploration(result, terminal, shownCluster);
+  sayIfShallow(result, options.strategy, terminal);
   if (result.hasMergedOrders === true) terminal.say(dim(wrap(MERGED_ORDERS, terminal.columns)));
   const traces = await keepTraces({ lab, test, subject, cluster }, result, desk);
   code.close();
@@ -243,7 +248,7 @@ function searchOptions(options: ExploreOptions): SearchOptions {
   };
 }
 
-const STRATEGIES = ['breadth', 'depth', 'random'] as const;
+const STRATEGIES = ['breadth', 'depth', 'dives', 'random'] as const;
 
 function strategyNamed(text: string): StrategyName {
   const strategy = STRATEGIES.find((name) => name === text);

@@ -133,6 +133,10 @@ export class ClusterSpace implements Space<ClusterState, ClusterAction> {
     return !this.isCutShort || !this.isCutShortAt(this.state(row));
   }
 
+  usedBudgets(row: Row): number {
+    return row.words[this.#rules.nodes] as number;
+  }
+
   lookAhead(queue: RowQueue): LookAhead | undefined {
     // Another thread cannot call `allows`, and needs the cache.
     if (this.#cluster.allows !== undefined || this.#cluster.isMemoised === false) return undefined;
@@ -183,7 +187,7 @@ export class ClusterSpace implements Space<ClusterState, ClusterAction> {
   /** Whether only a fault can change the state. No run has to use up its faults. */
   #waitsForFault(row: Row): boolean {
     const rules = this.#rules;
-    const used = row.words[rules.nodes] as number;
+    const used = this.usedBudgets(row);
     const maySplit = rules.partitions.length > 0 && usedOf(used, 'splits') < rules.splits;
     if (!maySplit && BUDGETS.every((name) => usedOf(used, name) === rules[name])) return false;
     let waits = true;

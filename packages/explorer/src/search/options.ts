@@ -21,12 +21,12 @@ export interface Bounds {
  */
 export interface SearchOptions extends Bounds {
   /**
-   * `breadth` (the default) finds shortest counterexamples. `depth` reaches long runs early. `random`
-   * samples spaces that are too large for the others: it walks randomly and checks all successors on
-   * the way.
+   * `breadth` (the default) finds shortest counterexamples. `depth` reaches long runs early. `dives` follows random
+   * runs from states of all depths: it is the likeliest to find a violation in a space that is too large to finish.
+   * `random` walks from the initial states, and checks all successors on the way. It never proves a property.
    */
   readonly strategy?: StrategyName;
-  /** The seed of random walks. Default: 1. */
+  /** The seed of dives and random walks. Default: 1. */
   readonly seed?: number;
   /**
    * The number of random walks. Default: 1,000. Their maximum length is {@link Bounds.depth}, or 1,000
@@ -60,7 +60,7 @@ export function expectSearchOptions(options: SearchOptions): void {
 }
 
 /** The order in which states are visited. See {@link SearchOptions}. */
-export type StrategyName = 'breadth' | 'depth' | 'random';
+export type StrategyName = 'breadth' | 'depth' | 'dives' | 'random';
 
 /**
  * The reason why a search ended early. `walks`: all random walks are complete. `messages`: states with

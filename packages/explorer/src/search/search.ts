@@ -2,6 +2,8 @@ import { expectOneOf } from '@netsplit/simulator/parts';
 import type { Space } from '../space/space.ts';
 import { breadthFirst } from './breadth-first.ts';
 import { depthFirst } from './depth-first.ts';
+import { dives } from './dives.ts';
+import { shorten, type Shortened } from './shorten.ts';
 import { type Escape, findEscape, isMetAtStart } from './eventually.ts';
 import { isHeapFull, memoryBound } from './memory.ts';
 import {
@@ -19,6 +21,7 @@ type Strategy = (reach: ReachedStates<unknown, unknown>) => Generator<void>;
 const STRATEGIES: Readonly<Record<StrategyName, Strategy>> = {
   breadth: breadthFirst,
   depth: depthFirst,
+  dives,
   random: randomWalk,
 };
 
@@ -35,6 +38,7 @@ export class Search<State, Action> {
   readonly #reach: ReachedStates<State, Action>;
   readonly #work: Generator<void>;
   readonly #escapes = new Map<number, Escape>();
+  readonly #shortened = new Map<number, Shortened<State, Action>>();
   /** The `eventually` properties whose check is complete. */
   readonly #metAtStart = new Set<number>();
   readonly #settled = new Set<number>();
@@ -157,6 +161,7 @@ export class Search<State, Action> {
   *#run(strategy: Strategy): Generator<void> {
     const reach = this.#reach as ReachedStates<unknown, unknown>;
     yield* strategy(reach);
+    if (strategy === dives) yield* this.#shorten();
     if (reach.violated) return;
     this.#complete = reach.bound === undefined;
     this.#phase = 'deciding';
@@ -171,6 +176,14 @@ export class Search<State, Action> {
     }
   }
 
+  /** A dive takes many steps that do not matter. */
+  *#shorten(): Generator<void> {
+    for (const [property, { state, why }] of this.#reach.decisive) {
+      const found = why === undefined ? undefined : yield* shorten(this.#reach, property, state);
+      if (found !== undefined) this.#shortened.set(property, found);
+    }
+  }
+
   #resultOf(property: number): PropertyResult<State, Action> {
     const reach = this.#reach;
     const { kind, name } = reach.space.properties[property] ?? { kind: 'always', name: '' };
@@ -181,6 +194,8 @@ export class Search<State, Action> {
       const run = reach.runThrough(escape.path, escape.loopsTo);
       return { kind, name, verdict: 'violated', why, run };
     }
+    const shortened = this.#shortened.get(property);
+    if (shortened !== undefined) return { kind, name, verdict: 'violated', ...shortened };
     const decisive = reach.decisive.get(property);
     if (decisive !== undefined) {
       const { state, why } = decisive;

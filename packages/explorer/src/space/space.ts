@@ -29,6 +29,8 @@ export interface Space<State, Action> {
    * @param isStuck whether no reported transition changes the state
    */
   mayEnd?(row: Row, isStuck: boolean): boolean;
+  /** The faults and other limited steps that a state has used, as one number. Dives seldom take a step that changes it. */
+  usedBudgets?(row: Row): number;
   readonly properties: readonly Pick<Property<State>, 'kind' | 'name'>[];
   /**
    * Why a state does not satisfy the property with this index. Undefined if it does. The row is the one

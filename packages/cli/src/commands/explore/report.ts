@@ -64,6 +64,21 @@ export function sayExploration(
   }
 }
 
+/** A large space keeps a breadth-first search in the first steps of its runs. */
+export function sayIfShallow(
+  { bound, depth, properties }: Result,
+  strategy: StrategyName,
+  terminal: Terminal,
+): void {
+  const isCut = bound === 'states' || bound === 'memory' || bound === 'time';
+  const isViolated = properties.some(({ verdict }) => verdict === 'violated');
+  if (strategy !== 'breadth' || !isCut || isViolated || depth < 2) return;
+  terminal.say();
+  terminal.say(
+    `The search saw no state more than ${count(depth - 1)} steps from the start. To try longer runs, add --strategy dives.`,
+  );
+}
+
 /** 0: every property holds. 1: one is violated. 2: one is undecided. */
 export function exitCodeOf({ properties, complete, bound }: Result): ExitCode {
   if (properties.some(({ verdict }) => verdict === 'violated')) return ExitCode.failures;
