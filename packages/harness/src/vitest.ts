@@ -4,6 +4,7 @@ import { parse } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { warnOnce } from '@netsplit/simulator/parts';
 import { runTests, type TestRun } from './testing/run-tests.ts';
+import { howFar } from './testing/how-far.ts';
 import { withOwnIds } from './testing/own-ids.ts';
 import { NO_LAB, type Subject } from './subject/subject.ts';
 import type { LabTest } from './testing/lab-test.ts';
@@ -38,9 +39,7 @@ export function registerLabTests(
           if (result?.failure !== undefined) expect.fail(result.failure.text);
           // A lab limits its searches on purpose.
           if (subject.lab === NO_LAB && result?.explored?.complete === false)
-            warnOnce(
-              `"${labTest.title}" is no proof: a limit ended its search at ${result.explored.states} states`,
-            );
+            warnOnce(`"${labTest.title}" is no proof: ${howFar(result.explored)}`);
         });
       }
     });

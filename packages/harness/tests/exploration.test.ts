@@ -137,7 +137,7 @@ describe('an exhaustive test', () => {
 
   test('says so if it stopped before all states were seen', async () => {
     const { explored } = await testOf({ ...explore, states: 20 }).run(right, { seed: 1, runs: 1 });
-    expect(explored).toEqual({ states: 20, complete: false, steps: expect.any(Number) });
+    expect(explored).toEqual({ states: 20, complete: false, dived: 20, steps: expect.any(Number) });
     expect(explored?.steps).toBeGreaterThan(0);
   });
 

@@ -175,7 +175,8 @@ describe('an exhaustive test whose orders of keys are many more than its states'
   test('is no proof if its limit ends the search of all orders', async () => {
     const warn = vi.spyOn(console, 'warn').mockImplementation(() => {});
     onTestFinished(() => warn.mockRestore());
-    expect(await resultOf({ ...explore, states: 100 }, Full)).toMatchObject({
+    const properties = [{ kind: 'always', name: 'all is well', holds: () => true }] as const;
+    expect(await resultOf({ ...explore, properties, states: 100 }, Full)).toMatchObject({
       status: 'passed',
       explored: { complete: false },
     });

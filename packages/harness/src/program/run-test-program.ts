@@ -9,6 +9,7 @@ import type { Origin } from '../report/recording/record.ts';
 import { reportFailure, shownPath } from '../report/report-failure.ts';
 import type { Subject } from '../subject/subject.ts';
 import { LabFailure } from '../testing/lab-failure.ts';
+import { howFar } from '../testing/how-far.ts';
 import type { LabTest } from '../testing/lab-test.ts';
 import { withOwnIds } from '../testing/own-ids.ts';
 import { DEFAULT_SEED, runTests } from '../testing/run-tests.ts';
@@ -121,7 +122,7 @@ async function runSelected(
       );
     } else if (result?.failure === undefined && result?.explored?.complete === false) {
       process.stdout.write(
-        `passed: ${test.title} (no proof: a limit ended the search at ${result.explored.states} states, ${seconds} s)\n`,
+        `passed: ${test.title} (no proof: ${howFar(result.explored)}, ${seconds} s)\n`,
       );
     } else if (result?.failure === undefined) {
       const usual = repeat === 1 ? `${result?.runs} runs` : `${repeat} seeds of ${runs} runs`;

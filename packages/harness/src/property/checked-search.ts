@@ -1,4 +1,4 @@
-import type { ClusterResult, ClusterSearch } from '@netsplit/explorer';
+import type { ClusterResult, ClusterSearch, SearchOptions } from '@netsplit/explorer';
 import { warnOnce } from '@netsplit/simulator/parts';
 import type { Protocol } from '../contract/contract.ts';
 import { NO_LAB, type Subject } from '../subject/subject.ts';
@@ -20,9 +20,10 @@ export function checkedSearch<P extends Protocol>(
   subject: Subject<P>,
   cluster: Exploration<P>,
   states: number,
+  how: Pick<SearchOptions, 'strategy' | 'seed'> = {},
 ): ClusterResult {
   const finished = (searched: Exploration<P>, limit: number): ClusterSearch => {
-    const search = subject.search(searched, { states: limit });
+    const search = subject.search(searched, { ...how, states: limit });
     search.advance();
     return search;
   };
@@ -35,7 +36,7 @@ export function checkedSearch<P extends Protocol>(
   const mayCount =
     subject.lab === NO_LAB && cluster.countsNoOps === undefined && cluster.from === undefined;
   if (mayCount && first.complete && first.hasShownIgnoredMessages === true)
-    return checkedSearch(subject, { ...cluster, countsNoOps: true }, states);
+    return checkedSearch(subject, { ...cluster, countsNoOps: true }, states, how);
   if (first.hasMergedOrders !== true) return first;
   const broken = first.properties.find(({ verdict }) => verdict === 'violated');
   if (broken === undefined) {
@@ -76,6 +77,6 @@ function withGoalsDue(result: ClusterResult): ClusterResult {
   return { ...result, properties };
 }
 
-function isBroken({ properties }: ClusterResult): boolean {
+export function isBroken({ properties }: ClusterResult): boolean {
   return properties.some(({ verdict }) => verdict === 'violated');
 }

@@ -10,7 +10,7 @@ import type { RunOptions, RunReport } from '../testing/test-run.ts';
 import { TestExecution } from '../testing/test-execution.ts';
 import { NO_LAB, type Subject } from '../subject/subject.ts';
 import { playBroken } from './broken-property.ts';
-import { checkedSearch } from './checked-search.ts';
+import { checkedSearch, isBroken } from './checked-search.ts';
 import type { BrokenProperty, Exploration } from './exploration.ts';
 import { IdleExploration } from './idle-exploration.ts';
 import { LabFailure } from '../testing/lab-failure.ts';
@@ -18,7 +18,10 @@ import { NO_READING } from '../contract/reading.ts';
 import { Violated } from '../contract/violation.ts';
 
 /** An exhaustive test: every run of a small cluster, or as many as its bounds allow. */
-export interface ClusterExplorationSpec<P extends Protocol> extends TestDescription {
+export interface ClusterExplorationSpec<P extends Protocol>
+  extends
+    Omit<TestDescription, 'id' | 'reading'>,
+    Partial<Pick<TestDescription, 'id' | 'reading'>> {
   /** The rule, in the paper's words: `a request takes effect at most once`. */
   readonly violates: string;
   readonly explore: Exploration<P>;
@@ -36,6 +39,8 @@ export interface ClusterExplorationSpec<P extends Protocol> extends TestDescript
 }
 
 const DEFAULT_STATES = 100_000;
+/** The default limit of the dives that follow an unfinished search. */
+const DIVED_STATES = 300_000;
 
 const EXPLORE_OPTIONS: OptionNames<Exploration> = {
   nodes: true,
@@ -64,7 +69,8 @@ const EXPLORE_OPTIONS: OptionNames<Exploration> = {
 
 /**
  * Makes an exhaustive test. It tries all orders of messages, timers, requests and faults. The shortest run that breaks a property is
- * repeated in a cluster, and reported like any other failure.
+ * repeated in a cluster, and reported like any other failure. Outside of labs, a search that reaches its limit of states goes on with
+ * random dives into longer runs.
  *
  * @example
  * export const inEveryRun = clusterExploration<FirstContact>({
@@ -95,8 +101,9 @@ export function clusterExploration<P extends Protocol>(spec: ClusterExplorationS
     sized: true,
   });
   expectOptions('the "explore" of clusterExploration()', spec.explore, EXPLORE_OPTIONS);
-  const { id, part = partOf(id), title, guide, violates, explore: cluster, sized } = spec;
-  const { reading = NO_READING } = spec as Partial<TestDescription>;
+  // An exploration of your own code needs no id and no reading.
+  const { id = 'exploration', part = partOf(id), reading = NO_READING } = spec;
+  const { title, guide, violates, explore: cluster, sized } = spec;
   return {
     id,
     part,
@@ -105,12 +112,12 @@ export function clusterExploration<P extends Protocol>(spec: ClusterExplorationS
     guide,
     kind: 'exhaustive',
     exploration: { violates, cluster, ...(sized === undefined ? {} : { sized }) },
-    run: (subject, options) => exploreAll({ ...spec, reading }, subject, options),
+    run: (subject, options) => exploreAll({ ...spec, id, reading }, subject, options),
   };
 }
 
 async function exploreAll<P extends Protocol>(
-  spec: ClusterExplorationSpec<P>,
+  spec: ClusterExplorationSpec<P> & TestDescription,
   anySubject: Subject,
   options: RunOptions,
 ): Promise<RunReport> {
@@ -122,11 +129,25 @@ async function exploreAll<P extends Protocol>(
     const wanted = options.states ?? usual;
     const states = Math.min(wanted, options.maxStates ?? Infinity);
     const idle = subject.lab === NO_LAB ? new IdleExploration(spec.explore) : undefined;
-    const result = explored(() => checkedSearch(subject, idle?.watched ?? spec.explore, states));
+    const cluster = idle?.watched ?? spec.explore;
+    const first = explored(() => checkedSearch(subject, cluster, states));
+    // With five nodes, 100,000 states hold all runs of about eight steps, and few mistakes show so early. A lab's searches are made to fit their limits.
+    const isShallow = subject.lab === NO_LAB && first.bound === 'states' && !isBroken(first);
+    const isLimitGiven = (options.states ?? options.maxStates ?? spec.explore.states) !== undefined;
+    const deep = isShallow
+      ? explored(() =>
+          checkedSearch(subject, cluster, isLimitGiven ? states : DIVED_STATES, {
+            strategy: 'dives',
+            seed: options.seed,
+          }),
+        )
+      : undefined;
+    const result = deep !== undefined && (deep.complete || isBroken(deep)) ? deep : first;
     const { properties, distinct, depth, complete, bound, hasHiddenState } = result;
     seen = { states: distinct, complete };
     // The search is breadth first: all levels before the last are complete.
     if (bound === 'states') seen = { ...seen, steps: Math.max(0, depth - 2) };
+    if (deep !== undefined && !complete) seen = { ...seen, dived: deep.distinct };
     if (bound === 'states' && wanted < usual) seen = { ...seen, isShortened: true };
     if (hasHiddenState === true) seen = { states: distinct, complete: false, hasHiddenState };
     const broken = properties.find(({ verdict }) => verdict === 'violated');
@@ -159,7 +180,7 @@ function beyondTheLimit(
 
 /** Whether the code passes the scene in virtual time. */
 async function passesInTime<P extends Protocol>(
-  spec: ClusterExplorationSpec<P>,
+  spec: ClusterExplorationSpec<P> & TestDescription,
   subject: Subject,
   { seed, runs }: RunOptions,
 ): Promise<boolean> {

@@ -12,7 +12,7 @@ export interface Exploration<P extends Protocol = Protocol> extends Omit<
   readonly requests?: readonly { readonly node: NodeId; readonly request: P['request'] }[];
   /** The `advice` of a broken property takes the place of the test's `guide`. */
   readonly properties: readonly (Property<ClusterState> & { readonly advice?: string })[];
-  /** Most states of the search: a student's nodes may have more than the reference's. Default 100,000. */
+  /** Most states of the search: a student's nodes may have more than the reference's. Default 100,000, and 300,000 for the dives that may follow. */
   readonly states?: number;
 }
 

@@ -59,6 +59,8 @@ export interface RunReport {
     readonly complete: boolean;
     /** If there were too many states: all runs of up to this many steps were tried. */
     readonly steps?: number;
+    /** Outside of labs, dives into longer runs follow such a search. This is the number of their states. */
+    readonly dived?: number;
     /** The search stopped at a limit that the caller had set below the test's own. */
     readonly isShortened?: true;
     /** Properties that no explored run met, although the code meets them in a cluster with virtual time. */
