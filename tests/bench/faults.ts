@@ -2,6 +2,7 @@
 //
 //   npm run bench:faults                  20 seeds for each mistake, without storms (`simple`) and with them
 //   npm run bench:faults -- --seeds 100 --sets swarm,harsh,storm
+//   npm run bench:faults -- --seeds 5 --sets explored      an exploration in place of the property, where the protocol has one
 
 import { parseArgs } from 'node:util';
 import { type FaultSetName, runTests } from '@netsplit/harness';
@@ -43,9 +44,11 @@ async function failingSeeds(
   specimen: Specimen,
   mistake: string | undefined,
   set: string,
-): Promise<number> {
-  const faultSet = set === 'default' ? undefined : (set as FaultSetName);
-  const run = { tests: [specimen.property], subject: specimen.subject(mistake), faultSet };
+): Promise<number | undefined> {
+  const test = set === 'explored' ? specimen.exploration : specimen.property;
+  if (test === undefined) return undefined;
+  const faultSet = set === 'default' || set === 'explored' ? undefined : (set as FaultSetName);
+  const run = { tests: [test], subject: specimen.subject(mistake), faultSet };
   // The default runs 100 cases and 100 storms, so a named set gets as many cases.
   const runs = sized(faultSet === undefined ? 100 : 200, 2);
   const effort = { runs, twice: false, briefAboveEvents: 0 };
@@ -60,13 +63,15 @@ async function failingSeeds(
 const rows: (string | number)[][] = [];
 for (const specimen of SPECIMENS) {
   for (const mistake of [undefined, ...specimen.mistakes]) {
-    const counts: number[] = [];
+    const counts: (number | undefined)[] = [];
     for (const set of sets) counts.push(await failingSeeds(specimen, mistake, set));
-    rows.push([specimen.name, mistake ?? 'none', ...counts]);
+    rows.push([specimen.name, mistake ?? 'none', ...counts.map((count) => count ?? '–')]);
     // Right code has failed.
-    if (mistake === undefined && counts.some((count) => count > 0)) process.exitCode = 1;
+    if (mistake === undefined && counts.some((count = 0) => count > 0)) process.exitCode = 1;
   }
 }
-const sums = sets.map((_, at) => rows.reduce((sum, row) => sum + Number(row[at + 2]), 0));
-console.log(`Failing seeds of ${seeds}, each with 200 cases; half of the default's are storms\n`);
+const sums = sets.map((_, at) => rows.reduce((sum, row) => sum + (Number(row[at + 2]) || 0), 0));
+console.log(
+  `Failing seeds of ${seeds}, each with 200 cases or one exploration; half of the default's cases are storms\n`,
+);
 console.log(table(['protocol', 'mistake', ...sets], [...rows, ['all', '', ...sums]]));

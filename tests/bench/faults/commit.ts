@@ -1,7 +1,15 @@
 // Two-phase commit. A participant that has voted yes asks for the decision until it has one.
-import { clusterProperty, type Protocol, requests, scene, subjectOf } from '@netsplit/harness';
+import {
+  clusterExploration,
+  clusterProperty,
+  type Protocol,
+  requests,
+  scene,
+  subjectOf,
+} from '@netsplit/harness';
 import { Node, type NodeId } from '@netsplit/simulator/node';
 import fc from 'fast-check';
+import { outputsIn } from './histories.ts';
 import type { Specimen } from './specimen.ts';
 
 const MISTAKES = [
@@ -132,6 +140,30 @@ export const commit: Specimen<Mistake> = {
         const decisions = new Set(ends.map(({ data }) => data.decision));
         cluster.expect(decisions.size === 1, `${id} is both committed and aborted`);
       }
+    },
+  }),
+  exploration: clusterExploration<Commit>({
+    title: 'all participants decide alike in every run',
+    violates: 'no transaction is both committed and aborted',
+    explore: {
+      nodes: { c1: 'coordinator', p1: 'participant', p2: 'participant' },
+      requests: ['c1', 'c1'].map((node) => ({ node, request: { kind: 'transaction' } })),
+      faults: { crashes: 2, insideHandlers: true, duplicates: 1 },
+      timers: 4,
+      draws: [0, 1],
+      outputs: ['ended'],
+      properties: [
+        {
+          kind: 'always',
+          name: 'one decision',
+          holds(state) {
+            const ends = outputsIn<Commit['outputs']['ended']>(state);
+            return ends.every((one) =>
+              ends.every(({ id, decision }) => id !== one.id || decision === one.decision),
+            );
+          },
+        },
+      ],
     },
   }),
 };

@@ -1,7 +1,15 @@
 // Clients repeat a request until the server answers, and the server counts each request once.
-import { clusterProperty, type Protocol, requests, scene, subjectOf } from '@netsplit/harness';
+import {
+  clusterExploration,
+  clusterProperty,
+  type Protocol,
+  requests,
+  scene,
+  subjectOf,
+} from '@netsplit/harness';
 import { Node, type NodeId } from '@netsplit/simulator/node';
 import fc from 'fast-check';
+import { answersIn, areDistinct } from './histories.ts';
 import type { Specimen } from './specimen.ts';
 import { load, save } from './storage.ts';
 
@@ -91,6 +99,26 @@ export const counter: Specimen<Mistake> = {
       cluster.expect(new Set(counts).size === counts.length, 'two requests got the same count');
       const isTooHigh = counts.some((count) => count > cluster.operations.length);
       cluster.expect(!isTooHigh, 'a request was counted twice');
+    },
+  }),
+  exploration: clusterExploration<Counter>({
+    title: 'each request counts once in every run',
+    violates: 'a request takes effect once',
+    explore: {
+      nodes: { c1: 'client', c2: 'client', s1: 'server' },
+      requests: ['c1', 'c2', 'c1', 'c2'].map((node) => ({ node, request: { kind: 'next' } })),
+      faults: { crashes: 2, insideHandlers: true, duplicates: 1 },
+      timers: 2,
+      properties: [
+        {
+          kind: 'always',
+          name: 'the counts are distinct, and at most 4',
+          holds(state) {
+            const counts = answersIn<number>(state);
+            return areDistinct(counts) && counts.every((count) => count <= 4);
+          },
+        },
+      ],
     },
   }),
 };

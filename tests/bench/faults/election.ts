@@ -1,6 +1,13 @@
 // Three servers elect a leader for each term, as in Raft.
-import { clusterProperty, type Protocol, scene, subjectOf } from '@netsplit/harness';
+import {
+  clusterExploration,
+  clusterProperty,
+  type Protocol,
+  scene,
+  subjectOf,
+} from '@netsplit/harness';
 import { Node, type NodeId } from '@netsplit/simulator/node';
+import { areDistinct, outputsIn } from './histories.ts';
 import type { Specimen } from './specimen.ts';
 import { load, write } from './storage.ts';
 
@@ -91,6 +98,24 @@ export const election: Specimen<Mistake> = {
     check(cluster) {
       const terms = cluster.outputs('leads').map(({ data }) => data.term);
       cluster.expect(new Set(terms).size === terms.length, 'a term has two leaders');
+    },
+  }),
+  exploration: clusterExploration<Election>({
+    title: 'a term has one leader in every run',
+    violates: 'a term has at most one leader',
+    explore: {
+      nodes: { s1: 'server', s2: 'server', s3: 'server' },
+      faults: { crashes: 2, duplicates: 1 },
+      timers: 4,
+      draws: [0],
+      outputs: ['leads'],
+      properties: [
+        {
+          kind: 'always',
+          name: 'one leader',
+          holds: (state) => areDistinct(outputsIn<{ term: number }>(state).map(({ term }) => term)),
+        },
+      ],
     },
   }),
 };

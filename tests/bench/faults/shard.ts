@@ -1,5 +1,6 @@
 // A shard that gives out serial numbers moves to the host that needs it. Each move has a new epoch.
 import {
+  clusterExploration,
   clusterProperty,
   crashes,
   linkFaults,
@@ -11,6 +12,7 @@ import {
 } from '@netsplit/harness';
 import { Node, type NodeId } from '@netsplit/simulator/node';
 import fc from 'fast-check';
+import { answersIn, areDistinct } from './histories.ts';
 import type { Specimen } from './specimen.ts';
 import { load, save } from './storage.ts';
 
@@ -124,6 +126,23 @@ export const shard: Specimen<Mistake> = {
     check(cluster) {
       const serials = cluster.operations.flatMap(({ response }) => response ?? []);
       cluster.expect(new Set(serials).size === serials.length, 'two requests got the same number');
+    },
+  }),
+  exploration: clusterExploration<Shard>({
+    title: 'no serial number is given out twice in any run',
+    violates: 'a shard has one owner',
+    explore: {
+      nodes: { h1: 'host', h2: 'host', h3: 'host' },
+      requests: ['h1', 'h2', 'h3', 'h1', 'h2'].map((node) => ({ node, request: { kind: 'next' } })),
+      faults: { crashes: 1, insideHandlers: true, duplicates: 1 },
+      timers: 2,
+      properties: [
+        {
+          kind: 'always',
+          name: 'distinct numbers',
+          holds: (state) => areDistinct(answersIn(state)),
+        },
+      ],
     },
   }),
 };

@@ -4,6 +4,8 @@ import type { LabTest, Subject } from '@netsplit/harness';
 export interface Specimen<Mistake extends string = string> {
   readonly name: string;
   readonly property: LabTest;
+  /** The same rule in a small cluster, with the default limit of states. */
+  readonly exploration?: LabTest;
   readonly mistakes: readonly Mistake[];
   /** Without a mistake, the protocol is right. */
   subject(mistake?: Mistake): Subject;

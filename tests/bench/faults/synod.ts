@@ -1,7 +1,15 @@
 // Single-decree Paxos. Each request runs ballots until it learns the chosen value.
-import { clusterProperty, type Protocol, requests, scene, subjectOf } from '@netsplit/harness';
+import {
+  clusterExploration,
+  clusterProperty,
+  type Protocol,
+  requests,
+  scene,
+  subjectOf,
+} from '@netsplit/harness';
 import { Node, type NodeId } from '@netsplit/simulator/node';
 import fc from 'fast-check';
+import { answersIn } from './histories.ts';
 import type { Specimen } from './specimen.ts';
 import { load, save } from './storage.ts';
 
@@ -121,6 +129,27 @@ export const synod: Specimen<Mistake> = {
     check(cluster) {
       const chosen = new Set(cluster.operations.flatMap(({ response }) => response ?? []));
       cluster.expect(chosen.size <= 1, `${[...chosen].join(' and ')} were chosen`);
+    },
+  }),
+  exploration: clusterExploration<Synod>({
+    title: 'the proposers agree in every run',
+    violates: 'only one value is chosen',
+    explore: {
+      nodes: { p1: 'proposer', p2: 'proposer', a1: 'acceptor', a2: 'acceptor', a3: 'acceptor' },
+      requests: ['p1', 'p2', 'p1'].map((node, value) => ({
+        node,
+        request: { kind: 'propose', value },
+      })),
+      faults: { crashes: 1 },
+      timers: 1,
+      draws: [0],
+      properties: [
+        {
+          kind: 'always',
+          name: 'one value',
+          holds: (state) => new Set(answersIn(state)).size <= 1,
+        },
+      ],
     },
   }),
 };
