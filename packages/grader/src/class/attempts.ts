@@ -1,7 +1,7 @@
 // A grading is repeated until it ends. Each try is an attempt, made by one worker.
 
 import type { Sql } from './sql.ts';
-import { type KeptRound, now } from './store.ts';
+import { type KeptRound, now } from './kept.ts';
 
 /** One grading of a submission, taken by this worker. */
 export interface Job {

@@ -8,7 +8,8 @@ import { GradingProcess, type Outcome } from './process/grading-process.ts';
 import type { Job } from './attempts.ts';
 import { WORK_FOLDER } from './heartbeat.ts';
 import type { GradingQueue } from './queue.ts';
-import type { ClassStore, KeptRound } from './store.ts';
+import type { KeptRound } from './kept.ts';
+import type { ClassStore } from './store.ts';
 
 /** An event while a class is graded. */
 export type CrewEvent =

@@ -7,7 +7,8 @@ import { alone, keyOf, StudentIndex } from '../gradebook/student-index.ts';
 import { takeOverNamesakes } from './earlier-namesakes.ts';
 import { type HandIn, isAnswered } from './records.ts';
 import { rememberStudents, seenStudents } from './seen-students.ts';
-import type { ClassStore, KeptRound } from './store.ts';
+import type { KeptRound } from './kept.ts';
+import type { ClassStore } from './store.ts';
 
 /** A class that is graded again in a new round keeps its answers, for the same code under the same name. */
 export async function takeOverAnswers(store: ClassStore, round: KeptRound): Promise<void> {

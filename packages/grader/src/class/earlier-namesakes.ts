@@ -6,7 +6,8 @@ import { isSamePerson, PersonIndex } from '../gradebook/same-person.ts';
 import { alone, StudentIndex } from '../gradebook/student-index.ts';
 import { type HandIn, isAnswered } from './records.ts';
 import { rememberStudents, seenStudents } from './seen-students.ts';
-import type { ClassStore, KeptRound } from './store.ts';
+import type { KeptRound } from './kept.ts';
+import type { ClassStore } from './store.ts';
 
 /**
  * Takes over the answers that told namesakes apart, and the lines of namesakes who have left since.

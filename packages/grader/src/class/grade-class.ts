@@ -10,7 +10,8 @@ import { GradingQueue, type RoundProgress } from './queue.ts';
 import { withOtherLateMark } from './late-mark.ts';
 import { changedByExport } from './later-export.ts';
 import { repeatedCode } from './repeated-code.ts';
-import type { ClassStore, FoundHandIn, KeptHandIn, KeptRound } from './store.ts';
+import type { FoundHandIn, KeptHandIn, KeptRound } from './kept.ts';
+import type { ClassStore } from './store.ts';
 import { beginIntake, endIntake } from './unfinished-intake.ts';
 
 /** An event of a submission, with the progress of its round. */

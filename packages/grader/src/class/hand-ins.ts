@@ -11,7 +11,7 @@ import { type Piece, pieceOnDisk } from '../intake/piece.ts';
 import { languageOf, LANGUAGES } from '@netsplit/languages/language';
 import { IntakeRefused } from '../intake/refusal.ts';
 import { findSubmissions, isPlatformDownload } from '../intake/submissions.ts';
-import type { FoundHandIn } from './store.ts';
+import type { FoundHandIn } from './kept.ts';
 
 /** The submissions that were found. Their archives stay open until `close` is called. */
 export interface FoundClass {

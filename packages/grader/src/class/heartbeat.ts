@@ -3,7 +3,7 @@ import { rmSync } from 'node:fs';
 import { hostname, tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import type { Database, Sql } from './sql.ts';
-import { now } from './store.ts';
+import { now } from './kept.ts';
 
 /** Prefix of the workers' temporary folders. */
 export const WORK_FOLDER = 'netsplit-work-';

@@ -1,6 +1,6 @@
 import type { Db, PgBoss } from 'pg-boss';
 import type { Database, Sql, SqlValue } from './sql.ts';
-import type { KeptRound } from './store.ts';
+import type { KeptRound } from './kept.ts';
 
 /** Longer than any round: heartbeats find lost workers, so jobs must not expire by themselves. */
 const EXPIRES_S = 23 * 3600;

@@ -1,6 +1,6 @@
 import { basename } from 'node:path';
 import { canvasUpload } from '../intake/platforms/canvas.ts';
-import type { FoundHandIn, KeptHandIn } from './store.ts';
+import type { FoundHandIn, KeptHandIn } from './kept.ts';
 
 /** The kept hand-in with the same code whose mark this file changes. An extension on Canvas takes the mark from the same upload, and from a later one. */
 export function withOtherLateMark(

@@ -1,7 +1,7 @@
 import { labHash } from '@netsplit/harness';
 import { handedOutLabHash } from '@netsplit/harness/host';
 import { testsHash } from '@netsplit/harness/tests-hash';
-import type { FoundHandIn } from './store.ts';
+import type { FoundHandIn } from './kept.ts';
 
 /** Returns a check whether the student of a hand-in had other tests than this lab has. */
 export function otherTestsCheck(

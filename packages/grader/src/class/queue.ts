@@ -15,7 +15,8 @@ import { appendToAudit, digestOf } from './audit.ts';
 import { Heartbeat } from './heartbeat.ts';
 import { JobQueue } from './job-queue.ts';
 import type { Sql } from './sql.ts';
-import { type ClassStore, type KeptRound, now } from './store.ts';
+import { type KeptRound, now } from './kept.ts';
+import type { ClassStore } from './store.ts';
 
 /** Marks an attempt that let other submissions go first. */
 const POSTPONED = 'postponed';

@@ -2,7 +2,8 @@ import { join } from 'node:path';
 import { writeWhole } from '@netsplit/course/durable';
 import { withoutRun } from '../grade/grade.ts';
 import type { Verdict } from '../grade/verdict.ts';
-import type { ClassStore, KeptHandIn, KeptRound } from './store.ts';
+import type { KeptHandIn, KeptRound } from './kept.ts';
+import type { ClassStore } from './store.ts';
 
 /** A line of `verdicts.jsonl`: a verdict with its student. */
 export interface StudentVerdict extends Verdict {

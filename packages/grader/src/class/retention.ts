@@ -3,7 +3,8 @@ import { appendToAudit } from './audit.ts';
 import type { Decision } from './records.ts';
 import { forgetSeen } from './seen-students.ts';
 import type { Sql, SqlRow } from './sql.ts';
-import { type ClassStore, type KeptRound, now } from './store.ts';
+import { type KeptRound, now } from './kept.ts';
+import type { ClassStore } from './store.ts';
 
 /** Counts of deleted records. */
 export interface Forgotten {

@@ -4,7 +4,8 @@ import type { Language } from '@netsplit/languages/language';
 import { HiddenTestsUnusable, loadHidden, rebundleHidden } from './hidden-tests.ts';
 import type { Round } from './records.ts';
 import { commitTo, drawSeeds } from './seeds.ts';
-import { type ClassStore, type KeptRound, now } from './store.ts';
+import { type KeptRound, now } from './kept.ts';
+import type { ClassStore } from './store.ts';
 import { drawFairly, type Trial, trialsOf } from './seed-trial.ts';
 
 /** Options of a round. An omitted option keeps the value of the existing round, or has its default. */

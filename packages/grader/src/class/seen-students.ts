@@ -7,7 +7,8 @@ import { linesOfStudentSearch } from '../gradebook/id-change.ts';
 import type { Student } from '../gradebook/roster.ts';
 import { rosterLineSchema } from './records.ts';
 import type { Sql } from './sql.ts';
-import type { ClassStore, KeptRound } from './store.ts';
+import type { KeptRound } from './kept.ts';
+import type { ClassStore } from './store.ts';
 
 /** Two optional fields in the column of a round's settings. Earlier versions ignore them. */
 const memorySchema = z.looseObject({

@@ -1,54 +1,24 @@
-import { type Story, storySchema } from '../grade/story.ts';
+import { storySchema } from '../grade/story.ts';
 import { type Verdict, verdictSchema } from '../grade/verdict.ts';
 import type { LeftOut } from '../intake/class-files.ts';
 import type { Submission } from '../intake/intake.ts';
 import { appendToAudit, type AuditEntry } from './audit.ts';
 import { carryOver } from './carry-over.ts';
-import type { ExportChange } from './later-export.ts';
+import { addHandIn, assignHandIns, handInsOf, markHandIn, rememberTimes } from './hand-in-table.ts';
 import {
-  type Decision,
-  decisionSchema,
-  type HandIn,
-  handInSchema,
-  type Round,
-  roundSchema,
-} from './records.ts';
+  type FoundHandIn,
+  type KeptHandIn,
+  type KeptRound,
+  type KeptStory,
+  type KeptVerdict,
+  now,
+} from './kept.ts';
+import type { ExportChange } from './later-export.ts';
+import { type Decision, decisionSchema, type HandIn, type Round, roundSchema } from './records.ts';
 import { type RoundSettings, roundSettingsSchema } from './round-settings.ts';
 import { migrate } from './schema.ts';
 import type { SeedSet } from './seeds.ts';
 import type { Database, Sql, SqlRow } from './sql.ts';
-
-export interface KeptRound {
-  /** Id in the database. */
-  readonly id: number;
-  readonly round: Round;
-  readonly settings: RoundSettings;
-  readonly salt: string;
-  readonly commitment: string;
-}
-
-/** A verdict of a class. `grading` counts the gradings of its submission, from 0. */
-export interface KeptVerdict {
-  readonly grading: number;
-  readonly verdict: Verdict;
-}
-
-/** The story of a submission's failure. */
-export interface KeptStory extends Story {
-  readonly submission: string;
-}
-
-export interface KeptHandIn extends HandIn {
-  /** Id in the database and in the audit log. */
-  readonly id: number;
-}
-
-/** A hand-in before it is kept. */
-export type FoundHandIn = Omit<HandIn, 'attempt' | 'submission'> & {
-  readonly submission: Submission | undefined;
-  /** SHA-256 that identifies a refused hand-in, too. */
-  readonly digest: string;
-};
 
 /** The store of a class. Data is durable when a call resolves. */
 export class ClassStore {
@@ -121,87 +91,20 @@ export class ClassStore {
    *
    * @param after the attempt after which the student handed in earlier code again
    */
-  async addHandIn(
-    { id: round, round: { name } }: KeptRound,
-    found: FoundHandIn,
-    after?: number,
-  ): Promise<KeptHandIn> {
-    const { submission, digest, ...rest } = found;
-    const hash = submission?.hash ?? '';
-    // Where times are known, the same code at another time is another hand-in.
-    const when =
-      found.handedInAt ?? found.localTime ?? (after === undefined ? '' : `after ${after}`);
-    const key = `${hash === '' ? digest : hash} ${when}`;
-    return this.database.transaction(async (sql) => {
-      // Lock the count of the student's attempts.
-      await sql.query('select id from netsplit.round where id = $1 for update', [round]);
-      const [known] = await sql.query(
-        'select id, record from netsplit.hand_in where round = $1 and student = $2 and digest = $3',
-        [round, found.student, key],
-      );
-      if (known !== undefined) return handInOf(known);
-      if (submission !== undefined) {
-        await sql.query(
-          `insert into netsplit.submission (round, hash, record) values ($1, $2, $3)
-           on conflict do nothing`,
-          [round, hash, JSON.stringify(submission)],
-        );
-      }
-      // The gradebook takes `Bob` and `bob` for one name, so they share one count.
-      const [count] = await sql.query(
-        'select count(*)::integer as count from netsplit.hand_in where round = $1 and lower(student) = lower($2)',
-        [round, found.student],
-      );
-      const handIn: HandIn = {
-        ...rest,
-        attempt: Number(count?.['count']) + 1,
-        submission: hash,
-      };
-      const [added] = await sql.query(
-        `insert into netsplit.hand_in (round, student, attempt, submission, digest, record)
-         values ($1, $2, $3, $4, $5, $6) returning id`,
-        [round, handIn.student, handIn.attempt, hash, key, JSON.stringify(handIn)],
-      );
-      const id = Number(added?.['id']);
-      await appendToAudit(sql, {
-        at: now(),
-        round: name,
-        what: 'handed-in',
-        details: { handIn: id, attempt: handIn.attempt, submission: hash },
-      });
-      return { ...handIn, id };
-    });
+  addHandIn(round: KeptRound, found: FoundHandIn, after?: number): Promise<KeptHandIn> {
+    return addHandIn(this.database, round, found, after);
   }
 
   /** Changes a platform's mark for a late hand-in, and records that it was changed. */
   async markLate(round: KeptRound, handIn: KeptHandIn, isLate: boolean): Promise<void> {
     const change = { isLate, hasLateMarkChanged: true };
-    await this.#mark(round, handIn, change, 'late-mark-changed', { isLate });
+    await markHandIn(this.database, round, handIn, change, 'late-mark-changed', { isLate });
   }
 
   /** Records what a later export of Gradescope says about a hand-in. The log names no student. */
   async followExport(round: KeptRound, handIn: KeptHandIn, change: ExportChange): Promise<void> {
     const details = { takenBack: change.takenBack ?? null };
-    await this.#mark(round, handIn, change, 'export-changed', details);
-  }
-
-  async #mark(
-    { round }: KeptRound,
-    { id }: KeptHandIn,
-    change: Partial<HandIn>,
-    what: AuditEntry['what'],
-    details: AuditEntry['details'],
-  ): Promise<void> {
-    await this.database.transaction(async (sql) => {
-      const rows = await sql.query(
-        'select id, record from netsplit.hand_in where id = $1 for update',
-        [id],
-      );
-      for (const { id: _id, ...handIn } of rows.map(handInOf)) {
-        await replaceRecord(sql, id, { ...handIn, ...change });
-        await this.log({ round: round.name, what, details: { handIn: id, ...details } }, sql);
-      }
-    });
+    await markHandIn(this.database, round, handIn, change, 'export-changed', details);
   }
 
   /** Keeps the ignored files with their reasons, so that every file can be accounted for. */
@@ -228,63 +131,17 @@ export class ClassStore {
    *
    * @returns whether that changed anything
    */
-  async assign(
-    { id: round, round: { name } }: KeptRound,
-    student: string,
-    belongsTo: string | undefined,
-  ): Promise<boolean> {
-    return this.database.transaction(async (sql) => {
-      const rows = await sql.query(
-        'select id, record from netsplit.hand_in where round = $1 and student = $2 for update',
-        [round, student],
-      );
-      const changed = rows.map(handInOf).filter((handIn) => handIn.belongsTo !== belongsTo);
-      for (const { id, ...handIn } of changed) {
-        const isAnswerTakenBack = belongsTo === undefined ? true : undefined;
-        const record: HandIn = { ...handIn, belongsTo, isAnswerTakenBack };
-        await replaceRecord(sql, id, record);
-      }
-      if (changed.length === 0) return false;
-      await appendToAudit(sql, {
-        at: now(),
-        round: name,
-        what: 'assigned',
-        // The log must not contain names; the hand-ins, which can be deleted, have them.
-        details: { handIns: changed.map(({ id }) => id), isTakenBack: belongsTo === undefined },
-      });
-      return true;
-    });
+  assign(round: KeptRound, student: string, belongsTo: string | undefined): Promise<boolean> {
+    return assignHandIns(this.database, round, student, belongsTo);
   }
 
   /** Keeps the times that a gradebook has for hand-ins without a time of their own. */
-  async rememberTimes({ id: round }: KeptRound, timed: readonly HandIn[]): Promise<void> {
-    const times = new Map(
-      timed.map(({ student, attempt, handedInAt }) => [`${attempt} ${student}`, handedInAt]),
-    );
-    await this.database.transaction(async (sql) => {
-      const rows = await sql.query(
-        'select id, record from netsplit.hand_in where round = $1 order by id for update',
-        [round],
-      );
-      for (const { id, ...handIn } of rows.map(handInOf)) {
-        const { student, attempt, handedInAt, listedTimes = [] } = handIn;
-        const time = times.get(`${attempt} ${student}`);
-        if (handedInAt !== undefined || time === undefined || time === listedTimes.at(-1)) continue;
-        const record: HandIn = {
-          ...handIn,
-          listedTimes: [...listedTimes.filter((other) => other !== time), time],
-        };
-        await replaceRecord(sql, id, record);
-      }
-    });
+  rememberTimes(round: KeptRound, timed: readonly HandIn[]): Promise<void> {
+    return rememberTimes(this.database, round, timed);
   }
 
-  async handIns({ id }: KeptRound): Promise<readonly KeptHandIn[]> {
-    const rows = await this.database.query(
-      'select id, record from netsplit.hand_in where round = $1 order by id',
-      [id],
-    );
-    return rows.map(handInOf);
+  handIns(round: KeptRound): Promise<readonly KeptHandIn[]> {
+    return handInsOf(this.database, round);
   }
 
   async submission({ id }: Pick<KeptRound, 'id'>, hash: string): Promise<Submission | undefined> {
@@ -386,11 +243,6 @@ export class ClassStore {
   }
 }
 
-/** This machine's time, for records only: clocks of machines differ. */
-export function now(): string {
-  return new Date().toISOString();
-}
-
 function roundOf(row: SqlRow): KeptRound {
   return {
     id: Number(row['id']),
@@ -399,15 +251,4 @@ function roundOf(row: SqlRow): KeptRound {
     salt: String(row['salt']),
     commitment: String(row['commitment']),
   };
-}
-
-function handInOf({ id, record }: SqlRow): KeptHandIn {
-  return { ...handInSchema.parse(record), id: Number(id) };
-}
-
-async function replaceRecord(sql: Sql, id: number, record: HandIn): Promise<void> {
-  await sql.query('update netsplit.hand_in set record = $2 where id = $1', [
-    id,
-    JSON.stringify(record),
-  ]);
 }

@@ -1,4 +1,5 @@
-import type { ClassStore, KeptRound } from './store.ts';
+import type { KeptRound } from './kept.ts';
+import type { ClassStore } from './store.ts';
 
 /** The numbers of submissions that wait for a grading, or are being graded. */
 export interface UnfinishedGradings {

@@ -1,5 +1,6 @@
 // While hand-ins are read, their paths count as ignored files. After an interruption these rows show that students may be missing.
-import type { ClassStore, KeptRound } from './store.ts';
+import type { KeptRound } from './kept.ts';
+import type { ClassStore } from './store.ts';
 
 const UNFINISHED = 'it is being read';
 const ABANDONED = 'its reading was stopped, so some hand-ins in it may be missing';
