@@ -23,7 +23,7 @@ export async function addHandIn(
       'select id, record from netsplit.hand_in where round = $1 and student = $2 and digest = $3',
       [round, found.student, key],
     );
-    if (known !== undefined) return handInOf(known);
+    if (known !== undefined) return withPassedOver(sql, handInOf(known), found);
     if (submission !== undefined) {
       await sql.query(
         `insert into netsplit.submission (round, hash, record) values ($1, $2, $3)
@@ -55,6 +55,19 @@ export async function addHandIn(
     });
     return { ...handIn, id };
   });
+}
+
+/** A student may leave the same code in place, and add an archive beside it. */
+async function withPassedOver(
+  sql: Sql,
+  known: KeptHandIn,
+  { passedOver }: FoundHandIn,
+): Promise<KeptHandIn> {
+  if (passedOver === undefined || passedOver.every((path) => known.passedOver?.includes(path)))
+    return known;
+  const { id, ...handIn } = known;
+  await replaceRecord(sql, id, { ...handIn, passedOver });
+  return { ...known, passedOver };
 }
 
 /** Changes a hand-in, and logs the change. */

@@ -12,9 +12,9 @@ import {
   type SubmissionManifest,
   type SubmittedHandout,
 } from './manifest.ts';
-import { copiesOfMain, passedOverIn } from './passed-over.ts';
+import { archivesNear, copiesOfMain, passedOverIn } from './passed-over.ts';
 import { type Piece, pieceOnDisk } from './piece.ts';
-import { IntakeRefused, shownName } from './refusal.ts';
+import { IntakeRefused, type RefusalCode, shownName } from './refusal.ts';
 import { withPlainIndex, withPlainMain } from './renamed-index.ts';
 import { readTar } from './tar.ts';
 import { expectWritable } from './writable.ts';
@@ -72,7 +72,7 @@ export async function takeIn(
   const pieces = typeof handedIn === 'string' ? [await pieceAt(handedIn)] : handedIn;
   const [piece, other] = pieces;
   if (piece === undefined) throw new IntakeRefused('empty', 'Nothing was handed in.');
-  const state: IntakeState = { lab, limits, archives: 0 };
+  const state: IntakeState = { lab, limits, archives: 0, beside: { lab, limits, archives: 0 } };
   if (other === undefined && piece.kind === 'file' && !isSourceFile(piece.name)) {
     if (piece.bytes > limits.archiveBytes) {
       const most = Math.round(limits.archiveBytes / (1024 * 1024));
@@ -104,6 +104,8 @@ interface IntakeState {
   readonly limits: IntakeLimits;
   /** Number of archives opened so far. */
   archives: number;
+  /** Counts the archives beside a lab's folder, which are opened only to be named. */
+  readonly beside?: IntakeState;
 }
 
 /** @throws {IntakeRefused} */
@@ -141,41 +143,20 @@ async function solutionIn(found: Found, state: IntakeState, depth: number): Prom
     if (!isMissing || found.archives.length === 0) throw error;
     refused = error;
   }
-  // A repository may contain unrelated archives.
-  if (own !== undefined && (own.layout !== 'src' || found.archives.length === 0)) return own;
-  const packed: { submission: Submission; path: string }[] = [];
-  const unread: string[] = [];
-  for (const archive of depth < MOST_DEEP ? found.archives : []) {
-    state.archives += 1;
-    if (state.archives > MOST_ARCHIVES) {
-      throw new IntakeRefused(
-        'too-many',
-        `The submission holds more than ${MOST_ARCHIVES} archives.`,
-      );
-    }
-    try {
-      const left = {
-        ...state.limits,
-        unpackedBytes: state.limits.unpackedBytes - found.unpacked,
-      };
-      const within = await unpack(basename(archive.path), archive.content, left);
-      const submission = await solutionIn(within, state, depth + 1);
-      packed.push({ submission, path: archive.path });
-    } catch (error) {
-      if (!(error instanceof IntakeRefused)) throw error;
-      if (error.code === 'not-an-archive' || error.code === 'damaged') unread.push(archive.path);
-      // Prefer a more specific reason than a missing index.ts.
-      if (own === undefined && (refused === undefined || !(error.code === 'missing-file')))
-        refused = error;
-    }
+  if (own !== undefined && own.layout !== 'src') {
+    // A repository may contain unrelated archives, so none of them replaces or refuses its code.
+    const near = archivesNear(found, own);
+    const { packed, unread } = await openAll(near, found, state.beside ?? state, depth, true);
+    return passingOver(own, [...differingFrom(own, packed).map(({ path }) => path), ...unread]);
   }
+  const { packed, unread, refusal } = await openAll(found.archives, found, state, depth);
   const withManifest = packed.filter(({ submission }) => submission.manifest !== undefined);
   // A script that happens to be called node.py does not hide a packed solution in TypeScript.
   const hasTypeScript = packed.some(
     ({ submission }) => languageOfSubmission(submission) === undefined,
   );
   if (own !== undefined && (languageOfSubmission(own) === undefined || !hasTypeScript)) {
-    const differing = packed.filter(({ submission }) => submission.hash !== own.hash);
+    const differing = differingFrom(own, packed);
     const other = differing.find((one) => withManifest.includes(one));
     if (other === undefined)
       return passingOver(own, [...differing.map(({ path }) => path), ...unread]);
@@ -185,19 +166,79 @@ async function solutionIn(found: Found, state: IntakeState, depth: number): Prom
     );
   }
   const latest = latestCopy(withManifest.length > 0 ? withManifest : packed);
-  if (latest === undefined) throw refused;
+  if (latest === undefined) throw refusal ?? refused;
   const ignored = [
     ...found.others,
     ...found.archives.map(({ path }) => path).filter((path) => path !== latest.path),
     ...latest.submission.ignored,
   ];
-  return { ...latest.submission, ignored: ignored.slice(0, MOST_IGNORED_LISTED) };
+  const chosen = numberedName(latest.path);
+  const others = differingFrom(latest.submission, packed).filter(({ path }) => {
+    const { name, number } = numberedName(path);
+    return name !== chosen.name || number > chosen.number;
+  });
+  return passingOver({ ...latest.submission, ignored: ignored.slice(0, MOST_IGNORED_LISTED) }, [
+    ...others.map(({ path }) => path),
+    ...unread,
+  ]);
+}
+
+/** The solution in an archive within a submission. */
+interface Packed {
+  readonly submission: Submission;
+  readonly path: string;
+}
+
+interface Opened {
+  readonly packed: readonly Packed[];
+  /** The archives that cannot be read, and so may hold a solution. */
+  readonly unread: readonly string[];
+  /** The last reason that is more specific than a missing `index.ts`. */
+  readonly refusal: IntakeRefused | undefined;
+}
+
+/** An archive that is refused for one of these reasons holds no solution of the lab. */
+const NO_SOLUTION: ReadonlySet<RefusalCode> = new Set(['missing-file', 'empty', 'another-lab']);
+
+/** Opens archives of a submission. If there are too many, a lenient call leaves the rest closed, and any other throws. */
+async function openAll(
+  archives: Found['archives'],
+  { unpacked }: Found,
+  state: IntakeState,
+  depth: number,
+  isLenient = false,
+): Promise<Opened> {
+  const packed: Packed[] = [];
+  const unread: string[] = [];
+  let refusal: IntakeRefused | undefined;
+  for (const { path, content } of depth < MOST_DEEP ? archives : []) {
+    state.archives += 1;
+    if (state.archives > MOST_ARCHIVES) {
+      if (isLenient) break;
+      throw new IntakeRefused(
+        'too-many',
+        `The submission holds more than ${MOST_ARCHIVES} archives.`,
+      );
+    }
+    try {
+      const left = { ...state.limits, unpackedBytes: state.limits.unpackedBytes - unpacked };
+      const within = await unpack(basename(path), content, left);
+      packed.push({ submission: await solutionIn(within, state, depth + 1), path });
+    } catch (error) {
+      if (!(error instanceof IntakeRefused)) throw error;
+      if (!NO_SOLUTION.has(error.code)) unread.push(path);
+      if (error.code !== 'missing-file') refusal = error;
+    }
+  }
+  return { packed, unread, refusal };
+}
+
+function differingFrom({ hash }: Submission, packed: readonly Packed[]): readonly Packed[] {
+  return packed.filter(({ submission }) => submission.hash !== hash);
 }
 
 /** Chooses one of several archives. If their code differs, the names must be numbered: `raft (1).tar.gz` is later than `raft.tar.gz`. */
-function latestCopy<Packed extends { readonly submission: Submission; readonly path: string }>(
-  packed: readonly Packed[],
-): Packed | undefined {
+function latestCopy(packed: readonly Packed[]): Packed | undefined {
   const [first] = packed;
   if (new Set(packed.map(({ submission }) => submission.hash)).size <= 1) return first;
   const numbered = packed.map((archive) => ({ archive, ...numberedName(archive.path) }));

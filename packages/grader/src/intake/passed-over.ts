@@ -36,6 +36,18 @@ export function passedOverIn(found: Found, solution: SolutionFolder, lab: string
   return [...new Set(files.map(({ path }) => path))];
 }
 
+/** The archives in a lab's folder, and in the folders above it. Those of other labs and of packages lie elsewhere. */
+export function archivesNear(
+  { archives }: Found,
+  { folder }: SolutionFolder,
+): readonly FoundFile[] {
+  const own = posix.basename(folder) === 'src' ? posix.dirname(folder) : folder;
+  return archives.filter(({ path }) => {
+    const around = path.slice(0, path.lastIndexOf('/') + 1);
+    return `${own}/`.startsWith(around) || path.startsWith(`${own}/`);
+  });
+}
+
 function rivalsIn({ files }: Found, solution: SolutionFolder): readonly FoundFile[] {
   const prefix = prefixOf(solution);
   const own = files.filter(({ path }) => path.startsWith(prefix));
