@@ -10,6 +10,8 @@ export function whyNoUpload(pieces: readonly Piece[]): string | undefined {
     return 'No file was attached. The attempt on Blackboard may have a text or a comment.';
   if (isCanvasName(name) && /_(text|link)\.html$/.test(name))
     return 'No file was attached: the submission on Canvas is a text or a link.';
+  if (name === 'onlinetext.html')
+    return 'No file was attached: the submission on Moodle is a text.';
   return name.endsWith('.receipt.json')
     ? 'Only the receipt was handed in. The code is in the archive that `npx netsplit submit` wrote beside it.'
     : undefined;

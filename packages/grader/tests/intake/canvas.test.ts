@@ -42,6 +42,7 @@ test('two files never get one name', async () => {
 test.each([
   ['ada_7_text.html', 'No file was attached'],
   ['Paxos_ada_attempt_2026-10-05-22-10-00.txt', 'No file was attached'],
+  ['Ada_7_assignsubmission_onlinetext_onlinetext.html', 'No file was attached'],
   ['ada_7_1_paxos.receipt.json', 'Only the receipt was handed in'],
 ])('%s is not taken for a damaged archive', async (name, problem) => {
   expect((await takenIn({ [name]: 'words' }))[0]?.problem).toContain(problem);
