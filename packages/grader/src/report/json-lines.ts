@@ -30,8 +30,9 @@ export function gradeRecord(
     submission: attempt?.handIn.submission ?? null,
     handedInAt: attempt?.handIn.handedInAt ?? null,
     lateDays: attempt?.lateness.days ?? 0,
-    attempts: attempts.map(({ handIn, points, isCounted }) => ({
-      attempt: handIn.attempt,
+    attempts: attempts.map(({ handIn, points, isCounted }, at) => ({
+      // The reports count across a student's names and partners, and a hand-in only within its name.
+      attempt: at + 1,
       submission: handIn.submission,
       handedInAt: handIn.handedInAt ?? null,
       points,

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { parseHandInFacts } from '../../src/gradebook/hand-in-facts.ts';
 import type { Gradebook } from '../../src/index.ts';
 import { followUps } from '../../src/report/follow-up.ts';
+import { jsonLines } from '../../src/report/json-lines.ts';
 import { book, decision, handIn, verdicts } from './a-class.ts';
 
 const VERDICTS = [...verdicts('right'), ...verdicts('wrong', ['A1', 'A2'])];
@@ -249,5 +250,18 @@ describe('a student reads', () => {
     expect(textsOf(graded({ handIns: late, rubric: { ...rubric, late: days } }))).toContain(
       'no late day is left',
     );
+  });
+});
+
+test('grades.jsonl numbers the hand-ins of a group as the reports do', () => {
+  const roster = [ANN, BO].map((student) => ({ ...student, group: 'bridges' }));
+  const handIns = [
+    handIn('alee7', { submission: 'wrong', handedInAt: IN_TIME }),
+    handIn('bo', { submission: 'right', handedInAt: LATE }),
+  ];
+  const [line = ''] = jsonLines(graded({ roster, handIns })).split('\n');
+  expect(JSON.parse(line)).toMatchObject({
+    attempts: [{ attempt: 1 }, { attempt: 2, isCounted: true }],
+    lines: expect.arrayContaining([expect.objectContaining({ text: 'Hand-in 2 of 2 counts' })]),
   });
 });

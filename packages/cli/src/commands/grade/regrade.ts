@@ -94,9 +94,11 @@ async function regrade(
           : `Round ${round.round.name} has no hand-in of ${student} to grade again.`,
       );
     }
-    if (named !== undefined && options.errors !== true && chosen.length > 1) {
+    if (own !== undefined && options.errors !== true && chosen.length > 1) {
+      const numberOf = (one: HandIn | undefined): number =>
+        own.attempts.findIndex(({ handIn }) => handIn === one) + 1;
       terminal.say(
-        `Hand-in ${counted[0]?.attempt} counts, and hand-in ${candidates[0]?.attempt} is the latest. Both are graded again.`,
+        `Hand-in ${numberOf(counted[0])} counts, and hand-in ${numberOf(candidates[0])} is the latest. Both are graded again.`,
       );
     }
     const { again } = await unfinishedGradings(store, round);
