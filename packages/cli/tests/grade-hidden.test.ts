@@ -2,6 +2,7 @@
 import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { typed } from './in-process.ts';
 import { LoneLab } from './lone-lab.ts';
 
 function withHidden(steps: string) {
@@ -42,4 +43,20 @@ test('a hidden test without its await gets a warning before the grading', async 
   const one = 'grade --one class/ada --lab . --hidden mine --unsafe-no-jail'.split(' ');
   for (const { stderr } of [await dryRun(), await lab.netsplit(one)])
     expect(stderr).toMatch(/index\.ts:4 does not wait for settle/);
+});
+
+test.each([
+  ['[]', 'is an empty list'],
+  ['[[]]', 'Entry 1 of the hidden `tests` is no test'],
+])('the hidden tests %s are refused', async (list, message) => {
+  const { lab } = withHidden('');
+  lab.write('mine/index.ts', `export const tests = ${list};\n`);
+  for (const words of ['class --out out --dry-run', '--one class/ada --unsafe-no-jail']) {
+    const { trouble, exitCode } = await typed(
+      lab,
+      ...`grade ${words} --lab . --hidden mine`.split(' '),
+    );
+    expect(trouble?.message).toContain(message);
+    expect(exitCode).toBe(3);
+  }
 });

@@ -82,10 +82,24 @@ export async function loadHidden(code: string, labDir: string): Promise<readonly
     if (!Array.isArray(tests)) {
       throw new HiddenTestsUnusable('The hidden tests do not export `tests` as a list.');
     }
+    const odd = tests.findIndex((test) => typeof Object(test).id !== 'string');
+    if (odd >= 0) {
+      throw new HiddenTestsUnusable(
+        `Entry ${odd + 1} of the hidden \`tests\` is no test. If it is a list of tests, write ... before it.`,
+      );
+    }
     return tests as readonly LabTest[];
   } finally {
     rmSync(file, { force: true });
   }
+}
+
+/** @throws {HiddenTestsUnusable} for an empty list: a class would be graded without the tests that its instructor has named */
+export function expectHiddenTests(tests: readonly LabTest[], folder: string): void {
+  if (tests.length > 0) return;
+  throw new HiddenTestsUnusable(
+    `There are no hidden tests in ${folder}: its \`tests\` is an empty list. Add the tests to that list, or leave out --hidden.`,
+  );
 }
 
 function packagesAbove(folder: string): string | undefined {

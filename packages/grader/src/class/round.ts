@@ -1,7 +1,12 @@
 import { labHash, type LabTest } from '@netsplit/harness';
 import { isHashOfLab } from '@netsplit/harness/host';
 import type { Language } from '@netsplit/languages/language';
-import { HiddenTestsUnusable, loadHidden, rebundleHidden } from './hidden-tests.ts';
+import {
+  expectHiddenTests,
+  HiddenTestsUnusable,
+  loadHidden,
+  rebundleHidden,
+} from './hidden-tests.ts';
 import type { Round } from './records.ts';
 import { commitTo, drawSeeds } from './seeds.ts';
 import { type KeptRound, now } from './kept.ts';
@@ -152,6 +157,9 @@ export async function termsOf(
       ? kept?.settings.hidden
       : await rebundleHidden(folder, kept?.settings.hidden);
   const hiddenTests = hidden === undefined ? [] : await loadHidden(hidden, labDir);
+  // A round may have begun with an empty list. With such a list, a new round also drops the hidden tests of an earlier one.
+  if (folder !== undefined && kept?.settings.hidden === undefined)
+    expectHiddenTests(hiddenTests, folder);
   const ids =
     only ?? kept?.round.tests.filter(({ isHidden }) => !isHidden).map(({ id }) => id) ?? [];
   const isChosen = only !== undefined || kept !== undefined;

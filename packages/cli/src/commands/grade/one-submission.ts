@@ -51,12 +51,19 @@ export async function gradeOne(options: OneOptions, context: Context): Promise<E
   const { hidden } = options;
   if (hidden !== undefined)
     await checkHiddenAwaits(resolve(desk.cwd, hidden), !unsafeNoJail, terminal);
-  const { bundleHidden, gradeSubmission, loadHidden, otherTestsCheck, passedOverWarning } =
-    await import('@netsplit/grader');
+  const {
+    bundleHidden,
+    expectHiddenTests,
+    gradeSubmission,
+    loadHidden,
+    otherTestsCheck,
+    passedOverWarning,
+  } = await import('@netsplit/grader');
   const brought =
     hidden === undefined
       ? []
       : await loadHidden(await bundleHidden(resolve(desk.cwd, hidden)), lab.dir);
+  if (hidden !== undefined) expectHiddenTests(brought, hidden);
   const named = chosen([...(await loadTests(lab)), ...brought], options.tests);
   // As in a class, --tests chooses among the lab's tests. Here it may also choose among the hidden ones.
   const tests = brought.some((test) => named.includes(test)) ? named : [...named, ...brought];
