@@ -1,6 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { takeIn, TOOL_FOLDERS } from '@netsplit/grader';
 import { asked, typed } from './in-process.ts';
 import { LoneLab } from './lone-lab.ts';
 
@@ -87,4 +88,20 @@ test('submit says that grading skips a node_modules in src', async () => {
   expect((await typed(lab, 'submit', '.')).stdout).not.toContain('Grading skips');
   lab.write('src/.vscode/pause.ts', 'export const PAUSE_MS = 50;');
   expect((await typed(lab, 'submit', '.')).stdout).toContain('Grading skips src/.vscode');
+});
+
+// A handout has no grader, so submit cannot ask it.
+test('submit warns of each file of code that it packs and the grader skips', async () => {
+  const lab = new LoneLab();
+  lab.solve();
+  const packedFolders = [...TOOL_FOLDERS].filter((folder) => folder !== '.git');
+  for (const name of [...packedFolders, '.pause.ts']) {
+    const file = name.endsWith('.ts') ? name : `${name}/pause.ts`;
+    lab.write(`src/${file}`, 'export const PAUSE_MS = 50;');
+    const { stdout } = await typed(lab, 'submit', '.', '--out', 'mine.tar.gz');
+    const { files } = await takeIn(join(lab.dir, 'mine.tar.gz'), 'echo');
+    expect(files.map(({ path }) => path)).not.toContain(file);
+    expect(stdout).toContain(`Grading skips src/${name}.`);
+    lab.remove(`src/${name}`);
+  }
 });

@@ -35,8 +35,8 @@ export interface EntryInfo {
   readonly packedBytes?: number;
 }
 
-/** Folders made by tools, which never contain the solution. */
-const TOOLS = new Set([
+/** Folders that tools make. The grader reads no file in them. */
+export const TOOL_FOLDERS: ReadonlySet<string> = new Set([
   '.git',
   'node_modules',
   '__MACOSX',
@@ -106,7 +106,7 @@ export class Gatekeeper {
     if (path === '') return undefined;
     const parts = path.split('/');
     const isHidden = (parts.at(-1) ?? '').startsWith('.');
-    if (parts.some((part) => TOOLS.has(part))) return this.#skip(path);
+    if (parts.some((part) => TOOL_FOLDERS.has(part))) return this.#skip(path);
     if (kind === 'file' && (isProgramFile(path) || SCRIPT.test(path)))
       return this.#admitIfFit(path, bytes);
     // Files outside the solution may be of any kind.

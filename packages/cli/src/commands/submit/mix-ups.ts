@@ -11,9 +11,12 @@ import { hasOwnCode, isStarter } from '../../workspace/own-code.ts';
 import { textIfThere } from '../../workspace/text-if-there.ts';
 import { changedGivenFiles } from './changed-given.ts';
 
-/** Matches the folder of a tool with code in it. The grader reads no such folder. */
-const IN_A_TOOLS_FOLDER =
-  /^.*?\/(?:node_modules|\.(?:idea|vscode|turbo|netsplit))(?=\/.*\.[cm]?[jt]sx?$)/;
+/**
+ * Matches code that the grader skips: the folder of a tool with code in it, or a TypeScript file whose name begins with a dot.
+ * macOS writes the files with `._`. A handout has no grader, so a test compares this with the grader's list.
+ */
+const SKIPPED =
+  /^.*?\/(?:(?:node_modules|__MACOSX|\.(?:idea|vscode|turbo|netsplit))(?=\/(?:.*\/)?(?!\._)[^/]*\.[cm]?[jt]sx?$)|\.(?!_)[^/]*\.ts$)/;
 
 /** @throws {InputError} if the student has tested a program last, and has written no TypeScript */
 export function refuseForgottenProgram(lab: Lab, desk: Desk): void {
@@ -35,13 +38,11 @@ export function typeScriptWarnings(
   const program = lastProgram(lab, desk.progressOf(lab).read());
   const source = program && sourceOf(program, desk.cwd);
   const changed = changedGivenFiles(lab);
-  const skipped = files.flatMap(({ path }) => IN_A_TOOLS_FOLDER.exec(path) ?? []);
+  const skipped = files.flatMap(({ path }) => SKIPPED.exec(path) ?? []);
   return [
     ...skipped
       .slice(0, 1)
-      .map(
-        (folder) => `Grading skips ${folder}. If your code imports from there, rename that folder.`,
-      ),
+      .map((path) => `Grading skips ${path}. If your code imports from there, rename it.`),
     ...(source === undefined
       ? []
       : [
