@@ -10,7 +10,8 @@ import type { KeptRound } from './kept.ts';
 import type { ClassStore } from './store.ts';
 
 /**
- * Takes over the answers that told namesakes apart, and the lines of namesakes who have left since.
+ * Takes over the answers that told namesakes apart, and the lines of namesakes who have left since. Marks a hand-in
+ * whose student had another number.
  *
  * @param earlier the earlier rounds, the newest last
  */
@@ -26,10 +27,18 @@ export async function takeOverNamesakes(
   const own = await seenStudents(store, round);
   const [known, today] = [new PersonIndex(own), indexOf(own)];
   const answers = new Map<string, string | undefined>();
+  const numbers = new Map<Student, Set<string>>();
   for (const one of earlier) {
-    for (const { student, belongsTo } of (await store.handIns(one)).filter(isAnswered))
+    const handIns = await store.handIns(one);
+    for (const { student, belongsTo } of handIns.filter(isAnswered))
       answers.set(student, belongsTo);
     const then = indexOf(await seenStudents(store, one));
+    for (const handIn of handIns) {
+      const number = handIn.who?.brightspaceId;
+      if (number === undefined) continue;
+      for (const line of namedBy(handIn, then).flatMap((old) => known.linesOf(old)))
+        numbers.set(line, (numbers.get(line) ?? new Set<string>()).add(number));
+    }
     const left = open
       .flatMap((handIn) => namesakesOf(handIn, then))
       .filter((line) => known.linesOf(line).length === 0);
@@ -37,12 +46,23 @@ export async function takeOverNamesakes(
   }
   for (const handIn of open) {
     const answer = answers.get(handIn.student);
-    if (answer === undefined) continue;
     // Other answers, such as a partner or nobody, are about one assignment.
     const fitting = today.ownersOf(handIn);
-    if (today.byIdentifier(answer).some((line) => fitting.includes(line)))
+    if (answer !== undefined && today.byIdentifier(answer).some((line) => fitting.includes(line))) {
       await store.assign(round, handIn.student, answer);
+      continue;
+    }
+    const hadOtherNumber = namedBy(handIn, today)
+      .flatMap((line) => known.linesOf(line))
+      .flatMap((line) => [...(numbers.get(line) ?? [])])
+      .some((number) => number !== handIn.who?.brightspaceId);
+    if (hadOtherNumber && handIn.hadOtherNumber !== true) await store.markOtherNumber(handIn);
   }
+}
+
+/** The lines with the personal name of a hand-in. The file of a group has the group's name and number, and fits none. */
+function namedBy({ who }: HandIn, index: StudentIndex): readonly Student[] {
+  return who?.name === undefined ? [] : index.byName(who.name).flat();
 }
 
 const indexOf = (lines: readonly Student[]): StudentIndex =>

@@ -5,6 +5,8 @@ import { type FoundHandIn, type KeptHandIn, type KeptRound, now } from './kept.t
 import { type HandIn, handInSchema } from './records.ts';
 import type { Database, Sql, SqlRow } from './sql.ts';
 
+const LOCK_ONE = 'select id, record from netsplit.hand_in where id = $1 for update';
+
 export async function addHandIn(
   database: Database,
   { id: round, round: { name } }: KeptRound,
@@ -80,10 +82,7 @@ export async function markHandIn(
   details: AuditEntry['details'],
 ): Promise<void> {
   await database.transaction(async (sql) => {
-    const rows = await sql.query(
-      'select id, record from netsplit.hand_in where id = $1 for update',
-      [id],
-    );
+    const rows = await sql.query(LOCK_ONE, [id]);
     for (const { id: _id, ...handIn } of rows.map(handInOf)) {
       await replaceRecord(sql, id, { ...handIn, ...change });
       await appendToAudit(sql, {
@@ -93,6 +92,14 @@ export async function markHandIn(
         details: { handIn: id, ...details },
       });
     }
+  });
+}
+
+export async function markOtherNumber(database: Database, { id }: KeptHandIn): Promise<void> {
+  await database.transaction(async (sql) => {
+    const rows = await sql.query(LOCK_ONE, [id]);
+    for (const { id: _id, ...handIn } of rows.map(handInOf))
+      await replaceRecord(sql, id, { ...handIn, hadOtherNumber: true });
   });
 }
 

@@ -67,6 +67,8 @@ export const handInSchema = z.object({
   belongsTo: z.string().optional(),
   /** A person has taken `belongsTo` back, so the answer of an earlier round does not apply. */
   isAnswerTakenBack: z.literal(true).optional(),
+  /** In an earlier round, a file with this name had another number on Brightspace. One of the two may be a namesake's. */
+  hadOtherNumber: z.literal(true).optional(),
   /** The instructor's path to the file, for messages to staff. */
   path: z.string(),
   /** All files, if there are several. */

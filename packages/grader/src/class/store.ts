@@ -4,7 +4,14 @@ import type { LeftOut } from '../intake/class-files.ts';
 import type { Submission } from '../intake/intake.ts';
 import { appendToAudit, type AuditEntry } from './audit.ts';
 import { carryOver } from './carry-over.ts';
-import { addHandIn, assignHandIns, handInsOf, markHandIn, rememberTimes } from './hand-in-table.ts';
+import {
+  addHandIn,
+  assignHandIns,
+  handInsOf,
+  markHandIn,
+  markOtherNumber,
+  rememberTimes,
+} from './hand-in-table.ts';
 import {
   type FoundHandIn,
   type KeptHandIn,
@@ -105,6 +112,11 @@ export class ClassStore {
   async followExport(round: KeptRound, handIn: KeptHandIn, change: ExportChange): Promise<void> {
     const details = { takenBack: change.takenBack ?? null };
     await markHandIn(this.database, round, handIn, change, 'export-changed', details);
+  }
+
+  /** Records that the name of a hand-in had another number on Brightspace in an earlier round. */
+  markOtherNumber(handIn: KeptHandIn): Promise<void> {
+    return markOtherNumber(this.database, handIn);
   }
 
   /** Keeps the ignored files with their reasons, so that every file can be accounted for. */

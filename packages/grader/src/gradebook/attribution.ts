@@ -75,11 +75,7 @@ export function attribute(
     const owners = numbered === undefined ? found : [numbered];
     const [members, other] = owners;
     if (members === undefined || other !== undefined) {
-      const why =
-        members === undefined
-          ? UNKNOWN_NAME
-          : `${owners.length} students or groups of the roster have this name`;
-      wait(handIn, why);
+      wait(handIn, members === undefined ? UNKNOWN_NAME : whyUnclear(handIn, owners));
       continue;
     }
     const isSettled = belongsTo !== undefined || numbered !== undefined || roster === undefined;
@@ -96,6 +92,16 @@ export function attribute(
     })),
     unclaimed,
   };
+}
+
+/** Says that a hand-in fits several students. If its number is none of theirs, a person must not just choose one of them. */
+function whyUnclear({ who }: HandIn, owners: readonly (readonly Student[])[]): string {
+  const why = `${owners.length} students or groups of the roster have this name`;
+  const number = who?.canvasId;
+  const isOfNone =
+    number !== undefined &&
+    owners.flat().every(({ canvasId }) => canvasId !== undefined && canvasId !== number);
+  return isOfNone ? `${why}, but none has its number on Canvas, ${number}` : why;
 }
 
 /** Finds the students of a hand-in. After a change of name, its number on Brightspace leads to those of their other hand-ins. */

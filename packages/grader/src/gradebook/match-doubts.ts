@@ -19,11 +19,12 @@ const PLATFORMS = { canvasId: 'Canvas', moodleParticipant: 'Moodle' } as const;
 type Column = keyof typeof PLATFORMS;
 
 const NAME_OF_A_LEAVER = 'another student of this name has left the roster';
+const OTHER_NUMBER = 'this name had another number on Brightspace in an earlier round';
 const EARLIER_NAME = 'had this name on an earlier roster';
 
 /** Whether a hand-in waits because its name or id was once that of another student. */
 export const isOfEarlierHolder = (why: string): boolean =>
-  [BOTH_HAD_ID, NAME_OF_A_LEAVER, EARLIER_NAME].some((end) => why.endsWith(end));
+  [BOTH_HAD_ID, NAME_OF_A_LEAVER, OTHER_NUMBER, EARLIER_NAME].some((end) => why.endsWith(end));
 
 /** Returns a function that says why a hand-in may not be that of the students whom it fits. */
 export function matchDoubts(
@@ -39,7 +40,7 @@ export function matchDoubts(
     participantDoubts(roster, seen),
     canvasDoubts(handIns, roster, seen),
   );
-  const hasBrightspaceNamesake = namesakesBy('brightspaceId', handIns);
+  const hasBrightspaceNamesake = namesakesBy('brightspaceId', handIns, roster);
   const hasFormerNamesake = formerNamesakeOf(roster, seen);
   const renamedNamesakeOf = renamedNamesakes(roster, seen);
   const names = new Set(handIns.map(({ student }) => student));
@@ -53,6 +54,7 @@ export function matchDoubts(
     // No roster has the numbers of Brightspace.
     if (hasBrightspaceNamesake(handIn)) return NAMESAKES;
     if (hasFormerNamesake(handIn)) return NAME_OF_A_LEAVER;
+    if (handIn.hadOtherNumber === true) return OTHER_NUMBER;
     const renamed = renamedNamesakeOf(handIn).find((one) => !members.includes(one));
     if (renamed !== undefined) return `${renamed.id} ${EARLIER_NAME}`;
     const contradiction = contradictionOf(handIn, members);
@@ -103,7 +105,7 @@ function otherNumber(
   roster: readonly Student[],
 ): (handIn: HandIn, student: Student) => string | undefined {
   const listed = new Set(roster.map((student) => student[column]));
-  const hasNamesake = namesakesBy(column, handIns);
+  const hasNamesake = namesakesBy(column, handIns, roster);
   // Moodle numbers its participants anew in each assignment, so the roster's numbers may all be old.
   const isRosterCurrent = handIns.some(
     ({ who }) => who?.[column] !== undefined && listed.has(who[column]),
@@ -141,13 +143,19 @@ function otherUsername(
   };
 }
 
-/** Returns a function that tells whether another hand-in has the same name, and another number. */
+/** Returns a function that tells whether another hand-in has the same name, and another number. `Li Wei` and `Wei Li` count as one name if both fit one student. */
 function namesakesBy(
   column: Column | 'brightspaceId',
   handIns: readonly HandIn[],
+  roster: readonly Student[],
 ): (handIn: HandIn) => boolean {
-  const senderOf = ({ student, who }: HandIn): string => keyOf(who?.name ?? student);
-  const numbers = new Map<string, Set<string>>();
+  if (handIns.every(({ who }) => who?.[column] === undefined)) return () => false;
+  const index = new StudentIndex(roster.map((student) => [alone(student)]));
+  const senderOf = ({ student, who }: HandIn): string | readonly Student[] => {
+    const [named, other] = index.byName(who?.name ?? student);
+    return named !== undefined && other === undefined ? named : keyOf(who?.name ?? student);
+  };
+  const numbers = new Map<string | readonly Student[], Set<string>>();
   for (const handIn of handIns) {
     const number = handIn.who?.[column];
     if (number !== undefined)

@@ -80,3 +80,26 @@ test('the file of a namesake who has left before the round began waits', async (
   expect(await assignment('third', [ADA, WEI], { 4: 'Wei Chen' })).toEqual({ 4: waits });
   expect(await assignment('fourth', [ADA, WEI], ALL)).toMatchObject({ 1: 'ada', 3: 'wchen' });
 });
+
+test('a file waits if its student had another number in an earlier assignment', async () => {
+  const roster = [{ id: 'klee', name: 'Kim Lee' }];
+  expect(await assignment('fifth', roster, { 5: 'Kim Lee' })).toEqual({ 5: 'klee' });
+  expect(await assignment('sixth', roster, { 5: 'Kim Lee' })).toEqual({ 5: 'klee' });
+  expect(await assignment('seventh', roster, { 6: 'Kim Lee' })).toEqual({
+    6: 'this name had another number on Brightspace in an earlier round',
+  });
+  expect(await assignment('eighth', roster, { 5: 'Kim Lee' }, { 5: 'klee' })).toEqual({
+    5: 'klee',
+  });
+  expect(await assignment('ninth', roster, { 5: 'Kim Lee' })).toEqual({ 5: 'klee' });
+});
+
+test('the number of a group, or of a namesake in another class, makes no file wait', async () => {
+  const roster = [{ id: 'jgray', name: 'Jim Gray' }];
+  await assignment('other class', [{ id: 'gray2', name: 'Jim Gray' }], { 7: 'Jim Gray' });
+  await assignment('in teams', roster, { 80: 'Team 1 - Jim Gray' });
+  expect(await assignment('new teams', roster, { 90: 'Team 1 - Jim Gray' })).toEqual({
+    90: 'jgray',
+  });
+  expect(await assignment('alone', roster, { 8: 'Jim Gray' })).toEqual({ 8: 'jgray' });
+});
