@@ -43,8 +43,27 @@ export const eachStoredAnswerIsTold = labTest<FirstContact>({
     );
     await expectAnEarlyRequestToConfirm(subject);
     await expectCountWhileARequestWaits(subject);
+    await expectAReadingToCount(subject);
   },
 });
+
+/** Fails a server that keeps the answer to a reading, and does not count it. After the addition, it cannot read that value again. */
+async function expectAReadingToCount(subject: Subject<FirstContact>): Promise<void> {
+  const cluster = exchange(subject, { faults: [silence(SERVER, 'c1', 1000)] });
+  cluster.request('c1', { kind: 'read', counter: 'apples' });
+  await cluster.runFor(2);
+  cluster.request('c1', { kind: 'add', counter: 'apples', amount: 1 });
+  await cluster.runFor(8);
+  // A client that sends one request at a time has not sent the addition yet.
+  const [made] = cluster.outputs('added');
+  const told = cluster.outputs('remembers').at(-1)?.data.answers ?? 0;
+  cluster.expect(
+    made === undefined || told >= 2,
+    `${SERVER} has performed a reading and an addition, and c1 has neither answer. By its outputs 'remembers', ${SERVER} keeps ${told}, not 2`,
+    made,
+    "Keep the answer to a reading like that to an addition, and count it for output('remembers', { answers }).",
+  );
+}
 
 /** The first request that can confirm some answers arrives before its turn, because the one before it is lost. */
 async function expectAnEarlyRequestToConfirm(subject: Subject<FirstContact>): Promise<void> {
