@@ -63,7 +63,7 @@ test.each([
     '$& this.counters = session.counters ??= new Map();',
     /All clients share the counters/,
   ],
-  ['B3', CONFIRMED, 'const answeredBelow = number;', /c1 must confirm none that it still waits/],
+  ['B3', CONFIRMED, 'const answeredBelow = number;', /answeredBelow 1 → 2.*smallest open number/],
   ['B7', 'answers += session.answers.size', 'answers += 0', /none of its outputs 'remembers'/],
   [
     'B1',

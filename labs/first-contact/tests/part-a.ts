@@ -1,9 +1,22 @@
-import { explained, explainedStops, labTest, type LabTest, type Subject } from '@netsplit/harness';
+import {
+  explained,
+  explainedStops,
+  explainedTest,
+  labTest,
+  type LabTest,
+  type Subject,
+} from '@netsplit/harness';
 import type { FirstContact } from '../contract.ts';
 import { ROUND_TRIP_MS, SERVER } from '../given.ts';
 import { bareResponse } from './causes/bare-response.ts';
 import { pauseOverflows } from './causes/computed-pauses.ts';
 import { smallestOfNone } from './causes/confirmations.ts';
+import {
+  copyGetsNoText,
+  copyIsTakenForOld,
+  retryLacksAField,
+  whyLateRepliesFail,
+} from './causes/copies.ts';
 import { endlessExchange } from './causes/endless-exchange.ts';
 import { eachTimerRepeatsAll, retriesAtOnce } from './causes/floods.ts';
 import { namedTimerSendsNothing } from './causes/idle-timers.ts';
@@ -13,7 +26,15 @@ import { retryHasItsNumberAsText } from './causes/number-as-text.ts';
 import { copyAfterADeletion } from './causes/old-copies.ts';
 import { clientGotARequest } from './causes/receivers.ts';
 import { replyHasAnotherNumber, retryIsANewRequest, timerFindsNothing } from './causes/retries.ts';
-import { answered, ask, exchange, type Exchange, silence, slowness } from './exchange.ts';
+import {
+  ANSWER_WITHIN_MS,
+  answered,
+  ask,
+  exchange,
+  type Exchange,
+  silence,
+  slowness,
+} from './exchange.ts';
 import { expectNoLeak, isLeaking } from './leaks.ts';
 import { largestGrowth, sizeOf } from './memory.ts';
 import { expectAnyText, expectEmptyEcho, expectEmptyEchoAgain } from './part-a/any-text.ts';
@@ -21,6 +42,7 @@ import { expectRepliesCauseNoRetries } from './part-a/hasty-retries.ts';
 import { aPartitionOnlyDelays } from './part-a/long-partitions.ts';
 import { expectEcho, noEchoIsMixedUp } from './part-a/own-answers.ts';
 import { everyRequestIsAnswered } from './part-a/property.ts';
+import { expectTwoRequestsKeptApart } from './part-a/two-requests.ts';
 
 // Part A: a request that survives loss.
 
@@ -124,11 +146,11 @@ const aLostReplyIsAskedForAgain = labTest<FirstContact>({
     expectEcho(cluster, hello);
     const slow = exchange(subject, { network: { delayMs: 10 * ROUND_TRIP_MS } });
     const late = slow.request('c1', { kind: 'echo', text: 'late' });
-    await answered(
-      slow,
-      'a request is answered by whichever reply comes, though each takes longer than the client waits',
-      late,
-    );
+    await slow.runUntil(() => late.answered, {
+      withinMs: ANSWER_WITHIN_MS,
+      what: 'a request is answered by whichever reply comes, though each takes longer than the client waits',
+      cause: () => whyLateRepliesFail(slow, late),
+    });
     expectEcho(slow, late);
     await expectEmptyEchoAgain(subject);
   },
@@ -183,6 +205,7 @@ const anAnswerEndsTheRetries = labTest<FirstContact>({
     await expectSecondReplyAnswersNoOther(subject);
     await expectRequestsForgotten(subject);
     await expectNoEarlyRetry(subject);
+    await expectTwoRequestsKeptApart(subject);
     await expectRepliesCauseNoRetries(subject);
     await expectNoLeak(subject, 'A', 'c1');
   },
@@ -274,8 +297,15 @@ export const partA: readonly LabTest[] = [
     namedTimerSendsNothing,
     replyHasAnotherNumber,
     retryHasItsNumberAsText,
+    retryLacksAField,
   ),
-  ...explained([aLostReplyIsAskedForAgain], bareResponse, replyHasAnotherNumber),
+  ...explained(
+    [aLostReplyIsAskedForAgain],
+    bareResponse,
+    replyHasAnotherNumber,
+    retryLacksAField,
+    copyGetsNoText,
+  ),
   ...explainedStops(
     [anAnswerEndsTheRetries],
     retryIsANewRequest,
@@ -284,5 +314,5 @@ export const partA: readonly LabTest[] = [
     copyAfterADeletion,
   ),
   ...explainedStops([aPartitionOnlyDelays], eachTimerRepeatsAll, retriesAtOnce, pauseOverflows),
-  everyRequestIsAnswered,
+  explainedTest(everyRequestIsAnswered, copyIsTakenForOld),
 ];

@@ -3,6 +3,7 @@ import type { FirstContact } from '../contract.ts';
 import { SERVER } from '../given.ts';
 import { bareResponse } from './causes/bare-response.ts';
 import { firstRequestIsDropped, smallestOfNone } from './causes/confirmations.ts';
+import { retryLacksAField } from './causes/copies.ts';
 import {
   beginsAnewEachTime,
   printedTwiceAtOnce,
@@ -224,6 +225,7 @@ export const partB: readonly LabTest[] = [
     firstRequestIsDropped,
     beginsAnewEachTime,
     printedTwiceAtOnce,
+    retryLacksAField,
   ),
   ...explained([aDuplicateDoesNotPrintTwice], forgotTheNumberToo),
   ...explained(
@@ -233,6 +235,7 @@ export const partB: readonly LabTest[] = [
     replyGoesToAnother,
     answersTheLatestPage,
     answerWentToAnotherLine,
+    confirmedAnOpenLine,
   ),
   aLateReplyAnswersNothingElse,
   ...explained(

@@ -12,6 +12,17 @@ export const dueAdditionWaits: Explainer<FirstContact> = (cluster, { kind, advic
   if (cluster.outputs('added').some(({ data }) => data.amount === request.amount)) return undefined;
   const last = cluster.delivered(({ node }) => node === SERVER).at(-1);
   if (last === undefined || last.atMs < cluster.nowMs - 2000) return undefined;
+  const later = cluster.operations.find(
+    ({ answered, invokedAtMs }) => answered && invokedAtMs > (due?.invokedAtMs ?? Infinity),
+  );
+  if (later !== undefined && later.request.kind !== 'echo' && cluster.operations[0] === due) {
+    return {
+      sentence: `c1 has answered the later ${later.id}, so ${SERVER} skipped ${due?.id}, the first request of c1`,
+      advice:
+        'The first request of a client may be overtaken, too. Let the number that is due begin with the first number of a client, not with the first one that arrives. ' +
+        'A greater number waits for its turn, and does not change the one that is due. If the server does that, check that the client confirms only the answers below its smallest open number.',
+    };
+  }
   return {
     sentence: `No earlier request is open, so ${due?.id} is due, and ${SERVER} has not performed it`,
     advice:

@@ -59,6 +59,43 @@ export function timerIsGone(
   };
 }
 
+/**
+ * Finds that c1 had no timer left after it had answered another request. For a run with one client.
+ *
+ * @param pending the pending events right after c1 was asked for `operation`
+ */
+export function timerEndedWithAnother(
+  cluster: Exchange,
+  operation: Asked,
+  pending: ReturnType<Exchange['pending']>,
+): StallCause<FirstContact> | undefined {
+  const { id } = operation;
+  const [at] = cluster.responses();
+  const asked = cluster.acts.find((act) => act.kind === 'requested' && act.id === id);
+  if (operation.answered || at === undefined || asked === undefined) return undefined;
+  if (cluster.pending().some(({ kind, node }) => kind === 'timer' && node === 'c1'))
+    return undefined;
+  const own = pending.find(({ kind, cause }) => kind === 'timer' && cause === asked.event);
+  const fired = cluster.acts.filter(
+    (act): act is Fired => act.kind === 'timer' && act.node === 'c1',
+  );
+  if (fired.some(({ name }) => own === undefined || name === own.name)) return undefined;
+  const gone = `c1 answered ${at.id} at #${at.event}, and has no timer left`;
+  const shared = 'If one timer repeats all requests, keep it running while any request is open.';
+  if (own === undefined) {
+    return {
+      sentence: `c1 set no timer when it was asked ${id} at #${asked.event}. ${gone}`,
+      at,
+      advice: `Set a timer for each request, also if another one is open. ${shared}`,
+    };
+  }
+  return {
+    sentence: `c1 set its timer '${own.name}' when it was asked ${id} at #${asked.event}, and that timer never fired. ${gone}`,
+    at,
+    advice: `Give each request a timer with a name of its own, and call cancelTimer only with the name of the request that is answered. ${shared}`,
+  };
+}
+
 /** The timers of c1 at which it sent nothing. */
 function idleTimers(cluster: Exchange): readonly Fired[] {
   const sending = new Set(cluster.sent().map(({ event }) => event));

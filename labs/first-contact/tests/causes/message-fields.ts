@@ -12,6 +12,11 @@ export function numbersOf(message: unknown): readonly string[] {
   );
 }
 
+/** Whether a message has this text, at any depth. */
+export function carries(message: unknown, text: string): boolean {
+  return JSON.stringify([message]).includes(JSON.stringify(text));
+}
+
 /** The fields that hold a greater number in the later message: `below 1 → 5`. */
 export function risingFields(earlier: unknown, later: unknown): readonly string[] {
   const before = fieldsOf(earlier);

@@ -1,10 +1,10 @@
-// B5. Tells by the messages of c1 which end gave up the answer to the first line.
+// B3 and B5. Tells by the messages of c1 which end gave up the answer to the first line.
 
 import type { Explainer, Violation } from '@netsplit/harness';
 import type { FirstContact } from '../../contract.ts';
 import { SERVER } from '../../given.ts';
 import type { Exchange } from '../exchange.ts';
-import { fieldsOf, numbersOf, risingFields } from './message-fields.ts';
+import { carries, fieldsOf, numbersOf, risingFields } from './message-fields.ts';
 
 /** Finds a number that rose while the first line was open: in a retry of that line, or beside the number of a later request. */
 export const confirmedAnOpenLine: Explainer<FirstContact> = (cluster, violation) => {
@@ -60,10 +60,6 @@ function openLine(cluster: Exchange, { kind, event }: Violation) {
     (act) => act.node === 'c1' && act.to === SERVER && act.event < answeredAt,
   );
   return first && { line, first: first.message, later };
-}
-
-function carries(message: unknown, line: string): boolean {
-  return JSON.stringify(message).includes(JSON.stringify(line));
 }
 
 function shapeOf(message: unknown): string {

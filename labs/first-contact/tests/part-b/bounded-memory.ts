@@ -145,7 +145,10 @@ async function expectOneCountForAll(subject: Subject<FirstContact>): Promise<voi
     (told?.data.answers ?? 0) >= owed,
     `c1 has not had the answers to ${owed} of its lines that are on paper, and after a request of c2 ${SERVER} says that it remembers ${told?.data.answers} in all`,
     told,
-    "Count the answers that the server keeps, of all clients together, and say that number with output('remembers', { answers }).",
+    "Count the answers that the server keeps, of all clients together, and say that number with output('remembers', { answers })." +
+      (told?.data.answers === 3
+        ? ' 3 is the number of clients: the size of a Map of clients does not count the answers in it.'
+        : ''),
   );
 }
 

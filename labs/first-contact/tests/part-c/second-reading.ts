@@ -3,7 +3,8 @@
 import type { Subject } from '@netsplit/harness';
 import type { FirstContact } from '../../contract.ts';
 import { SERVER } from '../../given.ts';
-import { answered, ask, exchange, told, valueOf } from '../exchange.ts';
+import { readingGetsNoSecondReply } from '../causes/copies.ts';
+import { ANSWER_WITHIN_MS, ask, exchange, told, valueOf } from '../exchange.ts';
 
 /** c1 reads, c2 adds, and c1 reads again while its first reading is still open. */
 export async function expectASecondReadingIsFresh(subject: Subject<FirstContact>): Promise<void> {
@@ -15,7 +16,11 @@ export async function expectASecondReadingIsFresh(subject: Subject<FirstContact>
   await cluster.runFor(1);
   const second = cluster.request('c1', { kind: 'read', counter: 'apples' });
   cluster.heal();
-  await answered(cluster, 'two readings are answered, though a reply was lost', first, second);
+  await cluster.runUntil(() => first.answered && second.answered, {
+    withinMs: ANSWER_WITHIN_MS,
+    what: 'two readings are answered, though a reply was lost',
+    cause: () => readingGetsNoSecondReply(cluster, first),
+  });
   cluster.expect(
     valueOf(second) === 3,
     `${told(addition)}. After that, ${told(second)}. Its earlier reading ${first.id} was still open when it asked`,

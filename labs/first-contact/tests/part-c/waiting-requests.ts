@@ -85,6 +85,14 @@ export async function expectOwnAnswers(subject: Subject<FirstContact>): Promise<
       addition,
       'Two requests may say the same, and each has its own effect. In the client, give each its own number. In the server, recognise a copy by its client and number, never by its content.',
     );
+    const added = cluster.outputs('added');
+    cluster.expect(
+      added.length <= 2,
+      `c1 asked for two additions, and ${SERVER} made ${added.length}`,
+      added[2],
+      'The second request waited for the first. Look at the number that is due after both. Add 1 to it for each performed request: do not compute it from the message that has just arrived. ' +
+        'A copy of a request that has waited adds nothing: it gets the answer that is stored under its own number.',
+    );
     cluster.expect(
       valueOf(addition) === index + 1,
       `${told(addition)}, not ${index + 1}`,
