@@ -36,7 +36,10 @@ export async function takeOverNamesakes(
     for (const handIn of handIns) {
       const number = handIn.who?.brightspaceId;
       if (number === undefined) continue;
-      for (const line of namedBy(handIn, then).flatMap((old) => known.linesOf(old)))
+      // Classes that share a database may give one id to different students, so the name must fit today, too.
+      const same = namedBy(handIn, then).flatMap((old) => known.linesOf(old));
+      const named = namedBy(handIn, today).flatMap((line) => known.linesOf(line));
+      for (const line of named.filter((candidate) => same.includes(candidate)))
         numbers.set(line, (numbers.get(line) ?? new Set<string>()).add(number));
     }
     const left = open

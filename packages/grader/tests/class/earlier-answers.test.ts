@@ -94,9 +94,10 @@ test('a file waits if its student had another number in an earlier assignment', 
   expect(await assignment('ninth', roster, { 5: 'Kim Lee' })).toEqual({ 5: 'klee' });
 });
 
-test('the number of a group, or of a namesake in another class, makes no file wait', async () => {
+test('the number of a group, or of a student in another class, makes no file wait', async () => {
   const roster = [{ id: 'jgray', name: 'Jim Gray' }];
   await assignment('other class', [{ id: 'gray2', name: 'Jim Gray' }], { 7: 'Jim Gray' });
+  await assignment('same id', [{ id: 'jgray', name: 'Joan Gray' }], { 70: 'Joan Gray' });
   await assignment('in teams', roster, { 80: 'Team 1 - Jim Gray' });
   expect(await assignment('new teams', roster, { 90: 'Team 1 - Jim Gray' })).toEqual({
     90: 'jgray',
