@@ -26,7 +26,9 @@ const OTHER_SOLUTIONS = 'tests/another-solution.test.ts';
 
 /** `netsplit verify` runs each lab's tests on both solutions as well: not twice where both are run. */
 const ARE_LABS_VERIFIED = process.env['NETSPLIT_LABS_VERIFIED'] !== undefined;
-const REFERENCES = ARE_LABS_VERIFIED ? ['tests/lab.test.ts'] : [];
+
+/** Each lab's tests on its reference. */
+const REFERENCES = 'tests/lab.test.ts';
 
 /** Tests that replace a module with `vi.mock`. Each file needs a process of its own. */
 const MOCKED = '*.mocked.test.ts';
@@ -103,7 +105,7 @@ function testsOf(
       ...SHARED,
       name,
       include,
-      exclude: [OTHER_SOLUTIONS, MOCKED, ...REFERENCES, ...UNAFFECTED, ...except].map(
+      exclude: [OTHER_SOLUTIONS, MOCKED, ...UNAFFECTED, ...except].map(
         (pattern) => `**/${pattern}`,
       ),
       isolate: false,
@@ -114,14 +116,15 @@ function testsOf(
   };
 }
 
-/** Two projects for all workspaces, unless the command asks for one of them: `vitest --project @netsplit/x`. */
+/** Three projects for all workspaces, unless the command asks for one of them: `vitest --project @netsplit/x`. */
 function workspaces(): TestProjectInlineConfiguration[] {
   const folders = ['simulator', 'docs', ...foldersIn('packages'), ...foldersIn('labs')].filter(
     (folder) => existsSync(join(ROOT, folder, 'package.json')),
   );
   if (!process.argv.some((word) => /^(--project=)?@netsplit\//.test(word))) {
     return [
-      testsOf('workspaces', folders.map(testsIn), THOROUGH),
+      ...(ARE_LABS_VERIFIED ? [] : [references()]),
+      testsOf('workspaces', folders.map(testsIn), [...THOROUGH, REFERENCES]),
       testsOf('end-to-end:packages', THOROUGH, UNAFFECTED_ROSTERS),
     ];
   }
@@ -129,6 +132,18 @@ function workspaces(): TestProjectInlineConfiguration[] {
     const manifest = readFileSync(join(ROOT, folder, 'package.json'), 'utf8');
     return testsOf((JSON.parse(manifest) as { name: string }).name, [testsIn(folder)]);
   });
+}
+
+/** These spend their time in the simulator. So Node.js loads the modules itself: vitest's loader makes each call of an import slower. */
+function references(): TestProjectInlineConfiguration {
+  const { test } = testsOf('labs', [`labs/*/${REFERENCES}`]);
+  return {
+    test: {
+      ...test,
+      setupFiles: ['tests/labs/watched-setup.ts'],
+      experimental: { viteModuleRunner: false, nodeLoader: false },
+    },
+  };
 }
 
 /** Each lab's tests on right code of another structure. */
