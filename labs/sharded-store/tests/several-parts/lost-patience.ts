@@ -4,7 +4,19 @@ import type { Subject } from '@netsplit/harness';
 import type { Done, ShardedStore } from '../../contract.ts';
 import { type Configuration, LOG, MASTERS } from '../../given.ts';
 import { cutFromLog, cutGroups, KEY, SHARD } from '../one-shard.ts';
-import { ask, done, get, join, move, put, query, start, stop, type Store } from '../store.ts';
+import {
+  ask,
+  done,
+  get,
+  join,
+  leave,
+  move,
+  put,
+  query,
+  start,
+  stop,
+  type Store,
+} from '../store.ts';
 import { lastingShard, lastingStore, longWait, resultAtLast } from './long-wait.ts';
 
 /** Both groups learn of a change within this time. */
@@ -41,13 +53,18 @@ export async function expectNoOldValue(subject: Subject<ShardedStore>): Promise<
   );
 }
 
+/** The old group leaves, so it may also seem to have no work any more. */
 export async function expectMoveAfterLongCut(subject: Subject<ShardedStore>): Promise<void> {
-  const cluster = await blockedMove(subject);
+  const cluster = await lastingShard(subject, ['g1', 'g2']);
+  cutGroups(cluster, 'g1', 'g2');
   cutGroups(cluster, 'g2', 'g1');
+  await ask(cluster, leave('g1'));
+  await cluster.runFor(LEARNED_MS);
+  stop(cluster, MASTERS);
   await longWait(cluster);
   await expectData(
     cluster,
-    `g1 and g2 were cut apart for minutes while shard ${SHARD} moved to g2`,
+    `g1 and g2 were cut apart for minutes while shard ${SHARD} moved to g2. g1 has left, and still has to hand its shards over`,
   );
 }
 
