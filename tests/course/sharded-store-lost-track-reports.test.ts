@@ -72,6 +72,36 @@ test.each<[id: string, slip: string, edits: Edit[], said: RegExp]>([
     ],
     /confirmation of another move, or a copy of that entry/,
   ],
+  [
+    'A10',
+    'a join that takes the present groups from the shards',
+    [inMaster('[...groups, ...named]', '[...shards.filter((one) => one !== null), ...named]')],
+    /first in which a group has no shard.*use `groups`/,
+  ],
+  [
+    'D3',
+    'a confirmation that counts only in its own configuration',
+    [inServer("case 'delete':", '$& if (entry.number !== this.configuration.number) return;')],
+    /got the confirmation of shard \d.*has gone on to a later configuration/,
+  ],
+  [
+    'D3',
+    'two copies under one key',
+    [
+      sendsUnasked('to'),
+      inServer(
+        'this.leaving.push(',
+        'this.leaving = this.leaving.filter((one) => one.to !== to); $&',
+      ),
+    ],
+    /stored under the same key/,
+  ],
+  [
+    'D18',
+    'a group that sends five shards at a time',
+    [sendsUnasked('to'), inServer('...move } of this.leaving', '$&.slice(0, 5)')],
+    /keeps 5 shards for g\d, which is down.*a limit of its own/,
+  ],
 ])('%s explains %s', async (id, _slip, edits, said) => {
   const { sentence, advice } = await findingWith('sharded-store', edits, id);
   expect(`${sentence}. ${advice}`).toMatch(said);

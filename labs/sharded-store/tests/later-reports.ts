@@ -2,6 +2,7 @@
 
 import { type Explainer, explainedTest, type LabTest } from '@netsplit/harness';
 import type { ShardedStore } from '../contract.ts';
+import { futileConfirmation } from './causes/futile-confirmation.ts';
 import {
   deafAfterLeaving,
   idleAfterRefusal,
@@ -9,16 +10,17 @@ import {
   passedOverRequest,
   sentToAThirdGroup,
 } from './causes/lost-track.ts';
+import { stuckAtShardlessGroup } from './causes/shardless-group.ts';
 import { heldUpWrite, leftBehindShard, unreadChange } from './causes/too-early.ts';
 import * as first from './first-reports.ts';
 import * as long from './several-parts/long-scenes.ts';
 
 const EXPLAINERS: Readonly<Record<string, readonly Explainer<ShardedStore>[]>> = {
-  A10: [passedOverRequest, unreadChange],
+  A10: [passedOverRequest, unreadChange, stuckAtShardlessGroup],
   C1: [idleAfterRefusal],
   C5: [sentToAThirdGroup, deafAfterLeaving, leftBehindShard],
   D1: [heldUpWrite],
-  D3: [noLongerSent],
+  D3: [noLongerSent, futileConfirmation],
 };
 
 /** Other tests stay the same objects, so that an edit of this file does not record them again. */

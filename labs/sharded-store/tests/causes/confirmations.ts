@@ -23,7 +23,7 @@ interface Confirmation extends SentAct<ShardedStore> {
   readonly moves: readonly Arrival[];
 }
 
-function endedMoves(cluster: Store): readonly Arrival[] {
+export function endedMoves(cluster: Store): readonly Arrival[] {
   const stops = new Map(
     cluster.outputs('stops').map((act) => [`${act.data.shard} ${act.data.number}`, act]),
   );
@@ -39,7 +39,10 @@ function endedMoves(cluster: Store): readonly Arrival[] {
 }
 
 /** A kind of message confirms if each one of the run goes back to the old group of a move that it names, from a server that has got the shard. */
-function confirmationsOf(cluster: Store, ended: readonly Arrival[]): readonly Confirmation[] {
+export function confirmationsOf(
+  cluster: Store,
+  ended: readonly Arrival[],
+): readonly Confirmation[] {
   const servers = cluster.nodesOf('server');
   const all = cluster
     .sent(({ node, to }) => servers.includes(node) && servers.includes(to))
@@ -58,7 +61,7 @@ function confirmationsOf(cluster: Store, ended: readonly Arrival[]): readonly Co
   return all.filter(({ message }) => !others.has(nameOf(message)));
 }
 
-function toldMove({ shard, number }: Arrival): string {
+export function toldMove({ shard, number }: Arrival): string {
   return `shard ${shard} of configuration ${number}`;
 }
 

@@ -67,7 +67,7 @@ export const noLongerSent: Explainer<ShardedStore> = (cluster, violation) => {
   if (isRecent(cluster, sent.at(-1))) return undefined;
   return {
     sentence: 'Other moves have worked',
-    advice: `Look whether ${stop.node} still has the copy of shard ${move.shard} after #${stop.event}. The entry with the confirmation of another move, or a copy of that entry, may have removed it: such an entry deletes the copy with its shard and its configuration, and nothing if that copy is gone. If the copy is there, ${move.from} has to send it until it is confirmed, also while it waits for a shard itself.`,
+    advice: `Look whether ${stop.node} still has the copy of shard ${move.shard} after #${stop.event}. The entry with the confirmation of another move, or a copy of that entry, may have removed it: such an entry deletes the copy with its shard and its configuration, and nothing if that copy is gone. Another copy may also have replaced it, if both are stored under the same key. If the copy is there, ${move.from} has to send it until it is confirmed, also while it waits for a shard itself.`,
   };
 };
 
