@@ -297,7 +297,7 @@ const MISTAKES: readonly Mistake[] = [
     id: 'D3',
     edits: [[SERVER, '!isSame(one, entry)', 'one !== undefined']],
     sentence: /field 'leaving' of s\d .* does not serve any more/,
-    advice: /No other field may keep the data/,
+    advice: /the line in onEntry that deletes the copy/,
   },
 ];
 
