@@ -192,7 +192,7 @@ function withoutResult(cluster: Store, { node, request }: Asked): Finding | unde
       sentence: `${reaches}. ${command?.node} got its last message at #${command?.event}, and nothing comes back`,
       at: command,
       advice:
-        'Append a command each time that it arrives: its entry may have been lost. When it comes out of the log, answer it, also if it is a repeated one. Compare the numbers of commands as numbers.',
+        'Append a command each time that it arrives: its entry may have been lost. When it comes out of the log, answer it, also if it is a repeated one. Compare the numbers of commands as numbers. If the server takes this command for an old one, look at the client: its numbers have to keep rising, also in a new configuration.',
       isCertain,
     };
   }
