@@ -41,7 +41,7 @@ export function addWinsAcrossACut(role: Role, description: TestDescription): Lab
   const ifNotSent =
     role === 'set'
       ? ''
-      : ` If no message carries the remove, it counts as acknowledged too early. ${ACKNOWLEDGED_TOO_EARLY}`;
+      : ` The number of a message counts the deltas of its sender: do not compare it with your own number to skip a merge. If no message carries the remove, it counts as acknowledged too early. ${ACKNOWLEDGED_TOO_EARLY}`;
   return labTest<Crdts>({
     ...description,
     run: async (subject) => {

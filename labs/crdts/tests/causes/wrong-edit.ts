@@ -29,7 +29,7 @@ export function causeOfWrongEdit(
   if (old.length !== kept.length || only(old, kept) !== old)
     return remove === 0
       ? 'An old character is gone, although the edit removes nothing. Check that a new character takes neither the id of another one nor its place among the children'
-      : `The edit has to remove exactly "${before.slice(at, at + remove)}". Check that it marks the characters from \`at\` to just before \`at + remove\`, and that the method text leaves out marked ones${visible}${positions}`;
+      : `The edit has to remove exactly "${before.slice(at, at + remove)}". Check that it marks the characters from \`at\` to just before \`at + remove\`, and that the method text leaves out marked ones. If the edit calls apply, that must not take a remove for a copy of an earlier change with the same counter${visible}${positions}`;
   if (old !== kept)
     return 'The old characters have changed their order. An edit only adds leaves to the tree, and a walk must not change the tree';
   if (only(text, insert) !== insert)

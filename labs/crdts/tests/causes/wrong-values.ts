@@ -48,7 +48,7 @@ export function flawOf(
   if (lost === undefined) return undefined;
   const suspects =
     updates.length > 1 && updates.every(({ kind }) => kind === 'add')
-      ? '. Check that no two adds get the same tag or dot, that a merge keeps the adds of both sides, and that no context claims a dot too many'
+      ? '. Check that no two adds get the same tag or dot, that an add drops only the dots of its own element and key, that a merge keeps the adds of both sides, and that no context claims a dot too many'
       : '';
   return `it lacks ${nameOf(lost)}, which none of its updates removes${suspects}`;
 }
