@@ -5,6 +5,7 @@ import type { NodeId } from '@netsplit/simulator';
 import type { Crdts } from '../../contract.ts';
 import { SETTLE_MS } from '../../given.ts';
 import { CHAIN, invariants } from '../handoff-rules.ts';
+import { expectSameShareToBeMerged } from '../part-a/same-share.ts';
 import { CONVERGENCE, HANDOFF } from '../readings.ts';
 import {
   ask,
@@ -53,6 +54,7 @@ export const quietCounters = labTest<Crdts>({
       0,
       'c1 counted 5, which reached c3, and then -5. Then c2 was connected only with c1, and after that only with c3',
     );
+    expectSameShareToBeMerged(subject.functions());
   },
 });
 
