@@ -4,6 +4,7 @@ import { labTest } from '@netsplit/harness';
 import type { Crdts } from '../../contract.ts';
 import { FUGUE } from '../readings.ts';
 import { expectTombstonesToCount } from './concurrent-tombstones.ts';
+import { expectSameLettersToBeNew } from './same-letters.ts';
 import { edits } from './text-cases.ts';
 import { expectRightSession, SYNC_ALL } from '../text-rules.ts';
 
@@ -43,5 +44,6 @@ export const besideTombstones = labTest<Crdts>({
       );
     }
     expectTombstonesToCount(subject.functions());
+    expectSameLettersToBeNew(subject.functions());
   },
 });
