@@ -4,6 +4,7 @@ import { labTest } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Crdts } from '../../contract.ts';
 import { SETTLE_MS } from '../../given.ts';
+import { expectWholeStatesToBeMerged } from '../part-c/whole-states.ts';
 import { COMMITMENT, INTERVALS } from '../readings.ts';
 import { ask, reboot, replicas, type Replicas, type Request, shownBy } from '../replicas.ts';
 import { add, told } from '../specifications.ts';
@@ -63,6 +64,7 @@ export const deltaTwice = labTest<Crdts>({
     const cluster = replicas(subject, { delta: 4 }, []);
     const valueAt = (node: NodeId): string => told(shownBy(cluster, node)?.data?.value);
     await expectToSurvive(cluster, add('milk'), valueAt, told(['milk']));
+    await expectWholeStatesToBeMerged(subject);
   },
 });
 

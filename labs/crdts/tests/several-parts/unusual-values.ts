@@ -2,6 +2,7 @@
 
 import { type CalledFunctions, labTest } from '@netsplit/harness';
 import type { Crdts, SetUpdate } from '../../contract.ts';
+import { expectRightHistory } from '../advised-history.ts';
 import { at, History } from '../history.ts';
 import { DELTAS, REGISTERS, SETS } from '../readings.ts';
 import { jsonLength } from '../sizes.ts';
@@ -82,6 +83,15 @@ function expectManyDotsToClose(functions: CalledFunctions<Crdts>): void {
   );
 }
 
+/** The dot of tea lies between two dots of milk. Both are in the context of one delta. */
+function expectDotBetweenToStay(functions: CalledFunctions<Crdts>): void {
+  expectRightHistory(functions, DELTA_SET, {
+    steps: [at('a', add('milk')), at('a', add('tea')), at('a', add('milk'))],
+    advice:
+      'The context of the last delta has the old and the new dot of milk, and no dot between them. If you keep ranges, join two only if they touch.',
+  });
+}
+
 export const tenthWrite = labTest<Crdts>({
   id: 'A13',
   title: 'the tenth write of a multi-value register replaces the earlier ones',
@@ -121,5 +131,6 @@ export const unusualDeltas = labTest<Crdts>({
     expectRightSet(subject.functions(), DELTA_SET);
     expectAnyElementToWork(subject.functions(), DELTA_SET);
     expectManyDotsToClose(subject.functions());
+    expectDotBetweenToStay(subject.functions());
   },
 });
