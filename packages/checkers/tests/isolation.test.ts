@@ -164,6 +164,16 @@ describe('isolation', () => {
     expect(checkIsolation(lists('x~2 x:2', 'x~2')).verdict).toBe('unknown');
   });
 
+  test.each([
+    ['G-single', ['x= y+2', 'x+1 y+1', 'x=1 y=1,2'], /missed .* but wrote after it/],
+    ['G1c', ['x+1 y+2', 'x=1 y+1', 'y=1,2'], /saw or overwrote/],
+    ['G-single', ['x= y=1', 'x+1 y+1', 'x=1'], /saw a part/],
+    ['G1c', ['x+1 y=1', 'x=1 y+1'], /saw what each other wrote/],
+  ])('%s says "saw" only of a link that is a read: %j', (name, lines, words) => {
+    const { anomalies } = checkIsolation(lists(...lines));
+    expect(anomalies.find((one) => one.name === name)?.why).toMatch(words);
+  });
+
   test('a conflict of two writers is not called read skew', () => {
     const { anomalies } = checkIsolation(lists('z= y+2 z+3', 'y= z+8'));
     expect(anomalies.find(({ name }) => name === 'G-single')?.why).toContain('write conflict');

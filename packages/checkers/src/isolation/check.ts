@@ -286,6 +286,10 @@ function nameOf(name: AnomalyName, cycle: readonly Edge[]): AnomalyName {
 /** The usual words of an anomaly speak of writes that were seen. Some cycles of its kind have no such link. */
 function wordsOf(name: AnomalyName, cycle: readonly Edge[]): string {
   const count = (mask: number) => cycle.filter(({ kind }) => (kind & mask) !== 0).length;
+  if (name === 'G1c' && count(WW) > 0)
+    return 'transactions saw or overwrote what each other wrote, in a circle (circular information flow)';
+  if (name === 'G-single' && count(MISSED) === 1 && count(WR | ORDER) === 0)
+    return 'a transaction missed a write of another one, but wrote after it (write conflict)';
   const isConflict =
     name === 'G-single'
       ? count(MISSED) > 1
