@@ -44,12 +44,13 @@ function exploration(most: number, more: Partial<Exploration> = {}) {
 
 const subject = subjectOf({ node: Player });
 
-test('a violation beyond the reach of the breadth-first search fails, with only the steps that it needs', async () => {
+test('a violation beyond the reach of the breadth-first search fails, and its report lists just the steps that it needs', async () => {
   const traceDir = mkdtempSync(join(tmpdir(), 'netsplit-dives-'));
   onTestFinished(() => rmSync(traceDir, { recursive: true }));
   const tests = [exploration(15)];
   const [result] = await runTests({ tests, subject, traceDir });
   expect(result?.failure?.text).toMatch(/^exploration failed: numbers stay small/);
+  expect(result?.failure?.events).toHaveLength(17);
   const trace = readFileSync(result?.failure?.traceFile ?? '', 'utf8');
   expect(trace.match(/"kind":"message"/g)).toHaveLength(16);
   expect(trace.match(/"kind":"request"/g)).toHaveLength(1);

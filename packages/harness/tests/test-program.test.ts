@@ -70,6 +70,15 @@ test('of two tests with one title, a replay runs the one whose rule broke', () =
   expect(stdout).toContain('it was yes, not no');
 });
 
+test('the replay of an exploration that it cannot finish does not call the recorded run mended', () => {
+  vi.stubEnv('MOST', '3');
+  const [, trace = ''] = / --replay (\S+)/.exec(run('endless.ts').stdout) ?? [];
+  vi.stubEnv('MOST', '1000');
+  const { stdout } = run('endless.ts', '--replay', trace);
+  vi.unstubAllEnvs();
+  expect(stdout).toMatch(/its search runs again\npassed: .*no proof, not even for the run of/);
+});
+
 test('a program fails if a seed fails only once', () => {
   const { stdout, status } = run('once.ts', '--repeat', '2', '--runs', '1', '--jobs', '2');
   expect(stdout).toContain('failed once, then passed');

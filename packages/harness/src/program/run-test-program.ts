@@ -11,6 +11,7 @@ import type { Subject } from '../subject/subject.ts';
 import { LabFailure } from '../testing/lab-failure.ts';
 import { howFar } from '../testing/how-far.ts';
 import type { LabTest } from '../testing/lab-test.ts';
+import type { RunReport } from '../testing/test-run.ts';
 import { withOwnIds } from '../testing/own-ids.ts';
 import { DEFAULT_SEED, runTests } from '../testing/run-tests.ts';
 import { DEFAULT_RUNS } from '../testing/test-run.ts';
@@ -172,15 +173,24 @@ async function replayCase({ tests, subject }: TestProgram, file: string): Promis
     ...drawn,
     run: (on, options) => drawn.run(on, { ...options, case: scene, shrink: false }),
   };
+  const isSearch = drawn.kind === 'exhaustive';
+  if (isSearch)
+    process.stdout.write(`"${drawn.title}" is an exploration, so its search runs again\n`);
+  let explored: RunReport['explored'];
   try {
-    await test.run(subject, { seed, runs: 1, maxEvents });
+    ({ explored } = await test.run(subject, { seed, runs: 1, maxEvents }));
   } catch (error) {
     if (!(error instanceof LabFailure)) throw error;
     const report = await reportFailure(test, subject, error, { seed, program: ownCommand() });
     process.stdout.write(`${report.text}\n`);
     return false;
   }
-  process.stdout.write(`passed: the case of ${file} no longer fails "${drawn.title}"\n`);
+  // With changed code, an unfinished search tries other runs, and may miss the recorded one.
+  process.stdout.write(
+    explored?.complete === false
+      ? `passed: ${drawn.title} (no proof, not even for the run of ${file}: ${howFar(explored)})\n`
+      : `passed: the case of ${file} no longer fails "${drawn.title}"\n`,
+  );
   return true;
 }
 

@@ -14,7 +14,7 @@ import { ownFieldsOf, ownRolesOf } from './story/own-fields.ts';
 import { playedCase } from './played-case.ts';
 import { saveTrace, withFindings } from './recording/record.ts';
 import { recordedStory } from './story/recorded-story.ts';
-import { searchedStory } from './story/searched-story.ts';
+import { searchedStory, withAllSteps } from './story/searched-story.ts';
 import { runAgain } from './recording/second-run.ts';
 import { withoutRequests } from './recording/steering.ts';
 import type { Story } from './story/story.ts';
@@ -76,7 +76,8 @@ export async function reportFailure(
           ownRoles: test.kind === 'example' ? ownRolesOf(subject) : {},
         });
   const isSearched = recorded !== undefined && test.kind === 'exhaustive';
-  const story = isSearched ? searchedStory(timed, recorded.text, violation) : timed;
+  const chosen = isSearched && run && subject.lab === NO_LAB ? withAllSteps(timed, run) : timed;
+  const story = isSearched ? searchedStory(chosen, recorded.text, violation) : chosen;
   const advice = adviceFor(failure, test, subject, story);
   // The times of a search mean nothing, and a lab may have found this mistake itself.
   const isKnown = /do not add (this\.)?now\(\)/i.test(advice ?? '');

@@ -2,12 +2,32 @@
 
 import { readTrace, type Trace } from '@netsplit/simulator';
 import type { Violation } from '../../contract/violation.ts';
-import type { Story, ToldEvent } from './story.ts';
+import { type Story, type ToldEvent, toldEvent } from './story.ts';
 import { networkOf, stepsOf } from '../script/script.ts';
 
 const ANY_ORDER = 'the search chose the order of all events, however long a delay or a timeout is';
 
 const NO_RUN = 'the search looked for such a run and found none, so there are no events to show';
+
+/** A longer run keeps the events that its story chose. */
+const MOST_STEPS = 60;
+
+/**
+ * Adds the events that a story left out. A search finds a run with few needless steps, and for an engineer's protocol no explainer
+ * knows which of them matter.
+ */
+export function withAllSteps(story: Story, trace: Trace): Story {
+  const first = trace.events.findIndex(({ kind }) => kind !== 'start');
+  const steps = first < 0 ? [] : trace.events.slice(first);
+  if (steps.length > MOST_STEPS) return story;
+  const isTold = (n: number): boolean => story.events.some((told) => told.n === n);
+  // The start of the node follows, and says more.
+  const more = steps.filter(
+    (event) => !isTold(event.n) && trace.faultOf(event)?.kind !== 'restart',
+  );
+  const events = [...story.events, ...more.map((event) => toldEvent(event, trace))];
+  return { ...story, until: undefined, events: events.toSorted((one, other) => one.n - other.n) };
+}
 
 /** The story of a run that a search found. Its steps have the numbers of their events, and no times. */
 export function searchedStory(story: Story, text: string, violation: Violation): Story {
