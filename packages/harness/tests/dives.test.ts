@@ -52,8 +52,9 @@ test('a violation beyond the reach of the breadth-first search fails, and its re
   expect(result?.failure?.text).toMatch(/^exploration failed: numbers stay small/);
   expect(result?.failure?.events).toHaveLength(17);
   const trace = readFileSync(result?.failure?.traceFile ?? '', 'utf8');
-  expect(trace.match(/"kind":"message"/g)).toHaveLength(16);
-  expect(trace.match(/"kind":"request"/g)).toHaveLength(1);
+  const events = trace.slice(trace.indexOf('\n'));
+  expect(events.match(/"kind":"message"/g)).toHaveLength(16);
+  expect(events.match(/"kind":"request"/g)).toHaveLength(1);
   expect(await replay(trace, subject, { tests })).toMatchObject({ kind: 'same' });
 });
 

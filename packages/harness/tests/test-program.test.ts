@@ -1,9 +1,9 @@
 // Tests of one's own run as a program, whose options search seeds and run a failure again.
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, expect, test, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { runTestProgram, subjectOf } from '../src/index.ts';
 
 const traces = mkdtempSync(join(tmpdir(), 'netsplit-program-'));
@@ -70,13 +70,50 @@ test('of two tests with one title, a replay runs the one whose rule broke', () =
   expect(stdout).toContain('it was yes, not no');
 });
 
-test('the replay of an exploration that it cannot finish does not call the recorded run mended', () => {
+test('without recorded steps, an unfinished search does not call the recorded run mended', () => {
   vi.stubEnv('MOST', '3');
   const [, trace = ''] = / --replay (\S+)/.exec(run('endless.ts').stdout) ?? [];
+  writeFileSync(trace, readFileSync(trace, 'utf8').replace('"case":', '"other":'));
   vi.stubEnv('MOST', '1000');
   const { stdout } = run('endless.ts', '--replay', trace);
   vi.unstubAllEnvs();
   expect(stdout).toMatch(/its search runs again\npassed: .*no proof, not even for the run of/);
+});
+
+describe('the replay of an exploration', () => {
+  let trace = '';
+  beforeAll(() => {
+    [, trace = ''] = / --replay (\S+)/.exec(run('late-copy.ts').stdout) ?? [];
+  });
+
+  function replayed(code: string, states: number) {
+    vi.stubEnv('CODE', code);
+    vi.stubEnv('STATES', String(states));
+    const ended = run('late-copy.ts', '--replay', trace);
+    vi.unstubAllEnvs();
+    return ended;
+  }
+
+  // A search of one state finds nothing.
+  test('takes the recorded steps, also if a message has got another field', () => {
+    const { stdout, status } = replayed('longer', 1);
+    expect(stdout).toContain('a message counts once');
+    expect(stdout).not.toContain('runs again');
+    expect(status).toBe(1);
+  });
+
+  test('says that mended code passes the steps, and searches again', () => {
+    const { stdout, status } = replayed('mended', 100);
+    expect(stdout).toMatch(/^The 2 steps of .* no longer fail.*\npassed: .*\(all runs, /);
+    expect(status).toBe(0);
+  });
+
+  test('names a step that the code can no longer take, and finds the mistake by a search', () => {
+    const { stdout, status } = replayed('renamed', 100);
+    expect(stdout).toMatch(/^Step 1 of .* can no longer happen: r1 gets add from s1/);
+    expect(stdout).toContain('a message counts once');
+    expect(status).toBe(1);
+  });
 });
 
 test('a program fails if a seed fails only once', () => {

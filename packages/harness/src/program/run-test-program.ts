@@ -1,26 +1,22 @@
-import { readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
-import { parse, relative } from 'node:path';
+import { parse } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { isMainThread, workerData } from 'node:worker_threads';
 import { expectOptions } from '@netsplit/simulator/parts';
-import { readTrace } from '@netsplit/simulator';
-import type { Origin } from '../report/recording/record.ts';
-import { reportFailure, shownPath } from '../report/report-failure.ts';
 import type { Subject } from '../subject/subject.ts';
-import { LabFailure } from '../testing/lab-failure.ts';
-import { howFar } from '../testing/how-far.ts';
 import type { LabTest } from '../testing/lab-test.ts';
-import type { RunReport } from '../testing/test-run.ts';
 import { withOwnIds } from '../testing/own-ids.ts';
 import { DEFAULT_SEED, runTests } from '../testing/run-tests.ts';
 import { DEFAULT_RUNS } from '../testing/test-run.ts';
+import { howComplete } from './how-complete.ts';
+import { ownCommand, ownFile } from './own-command.ts';
 import {
   HELP,
   type ProgramOptions,
   ProgramOptionError,
   programOptions,
 } from './program-options.ts';
+import { replayCase } from './replay-case.ts';
 import { searchSeeds, type SeedThread, trySeeds } from './seed-search.ts';
 
 /** Tests in a program of your own, and the code under test. */
@@ -84,7 +80,7 @@ async function runSelected(
   call: number,
 ): Promise<boolean> {
   const { subject, traceDir = '.netsplit/failures' } = given;
-  if (options.replay !== undefined) return replayCase(given, options.replay);
+  if (options.replay !== undefined) return replayCase(given.tests, subject, options.replay);
   const { seed = DEFAULT_SEED, repeat = 1, runs = DEFAULT_RUNS, faults, maxEvents } = options;
   const tests = given.tests.filter(({ id }) => options.test === undefined || id === options.test);
   if (given.tests.length === 0) throw new ProgramOptionError('runTestProgram() got no tests');
@@ -121,14 +117,10 @@ async function runSelected(
       process.stdout.write(
         `failed: ${test.title} (seed ${failing} failed once, then passed: look for state outside the simulation)\n`,
       );
-    } else if (result?.failure === undefined && result?.explored?.complete === false) {
-      process.stdout.write(
-        `passed: ${test.title} (no proof: ${howFar(result.explored)}, ${seconds} s)\n`,
-      );
     } else if (result?.failure === undefined) {
       const usual = repeat === 1 ? `${result?.runs} runs` : `${repeat} seeds of ${runs} runs`;
       const drawn = result?.storms === undefined ? usual : `${usual} and ${result.storms} storms`;
-      const tried = result?.explored ? `all runs, ${result.explored.states} states` : drawn;
+      const tried = result?.explored ? howComplete(result.explored) : drawn;
       process.stdout.write(`passed: ${test.title} (${tried}, ${seconds} s)\n`);
     } else {
       hasPassed = false;
@@ -136,93 +128,4 @@ async function runSelected(
     }
   }
   return hasPassed;
-}
-
-/** Runs the case of a trace on today's code. */
-async function replayCase({ tests, subject }: TestProgram, file: string): Promise<boolean> {
-  const { trace, problems } = readTrace(textOf(file));
-  const origin = trace?.header.origin as Origin | undefined;
-  if (origin?.kind !== 'test') {
-    throw new ProgramOptionError(`${file} has no run of a test: ${problems[0]?.message ?? ''}`);
-  }
-  const titled = tests.filter(({ title }) => title === origin.title);
-  if (
-    origin.title !== undefined &&
-    titled.length === 0 &&
-    isOtherCall(trace?.header.subject, subject.name)
-  ) {
-    process.stdout.write(`skipped: "${origin.title}" is a test of another runTestProgram()\n`);
-    return true;
-  }
-  // A number in an id depends on the order of the tests, which may have changed.
-  const broken = trace?.violations[0]?.rule;
-  const numbered = tests.find(({ id }) => id === origin.test);
-  const withRule = (titled.length > 0 ? titled : tests).filter(
-    (test) => broken !== undefined && rulesOf(test).includes(broken),
-  );
-  const drawn =
-    withRule.find((test) => test === numbered) ??
-    withRule.find(({ id }) => stemOf(id) === stemOf(origin.test)) ??
-    titled.find((test) => test === numbered) ??
-    titled[0] ??
-    numbered;
-  if (drawn === undefined) throw new ProgramOptionError(`there is no test "${origin.test}" here`);
-  const { seed, case: scene, maxEvents } = origin;
-  // A failure is run again to be recorded: with this case, too.
-  const test: LabTest = {
-    ...drawn,
-    run: (on, options) => drawn.run(on, { ...options, case: scene, shrink: false }),
-  };
-  const isSearch = drawn.kind === 'exhaustive';
-  if (isSearch)
-    process.stdout.write(`"${drawn.title}" is an exploration, so its search runs again\n`);
-  let explored: RunReport['explored'];
-  try {
-    ({ explored } = await test.run(subject, { seed, runs: 1, maxEvents }));
-  } catch (error) {
-    if (!(error instanceof LabFailure)) throw error;
-    const report = await reportFailure(test, subject, error, { seed, program: ownCommand() });
-    process.stdout.write(`${report.text}\n`);
-    return false;
-  }
-  // With changed code, an unfinished search tries other runs, and may miss the recorded one.
-  process.stdout.write(
-    explored?.complete === false
-      ? `passed: ${drawn.title} (no proof, not even for the run of ${file}: ${howFar(explored)})\n`
-      : `passed: the case of ${file} no longer fails "${drawn.title}"\n`,
-  );
-  return true;
-}
-
-/** Whether two subjects have the names of different calls in one program. */
-function isOtherCall(recorded: string | undefined, own: string): boolean {
-  const programOf = (name = ''): string => name.replace(/-call\d+$/, '');
-  return recorded !== own && programOf(recorded) === programOf(own);
-}
-
-const stemOf = (id: string): string => id.replace(/-\d+$/, '');
-
-/** The rules that a trace of this test can name as broken. */
-function rulesOf({ title, property, exploration }: LabTest): readonly (string | undefined)[] {
-  return [title, property?.violates, exploration?.violates, ...(property?.rules ?? [])];
-}
-
-function textOf(file: string): string {
-  try {
-    return readFileSync(file, 'utf8');
-  } catch (error) {
-    throw new ProgramOptionError((error as Error).message, { cause: error });
-  }
-}
-
-function ownFile(): string {
-  return process.argv[1] ?? '';
-}
-
-/** The command that starts the program. */
-function ownCommand(): string {
-  const file = ownFile();
-  // Node.js runs TypeScript by itself, but resolves fewer imports than tsx.
-  const isOfTsx = process.execArgv.some((word) => /(^|[=\\/])tsx([\\/]|$)/.test(word));
-  return `${isOfTsx ? 'npx tsx' : 'node'} ${shownPath(relative(process.cwd(), file))}`;
 }

@@ -11,9 +11,10 @@ import { TestExecution } from '../testing/test-execution.ts';
 import { NO_LAB, type Subject } from '../subject/subject.ts';
 import { playBroken } from './broken-property.ts';
 import { checkedSearch, isBroken } from './checked-search.ts';
-import type { BrokenProperty, Exploration } from './exploration.ts';
+import type { Exploration } from './exploration.ts';
 import { IdleExploration } from './idle-exploration.ts';
-import { LabFailure } from '../testing/lab-failure.ts';
+import { type RecordedSteps, asCase, type StepsTaken, takeSteps } from './recorded-steps.ts';
+import { LabFailure, withVariation } from '../testing/lab-failure.ts';
 import { NO_READING } from '../contract/reading.ts';
 import { Violated } from '../contract/violation.ts';
 
@@ -112,8 +113,32 @@ export function clusterExploration<P extends Protocol>(spec: ClusterExplorationS
     guide,
     kind: 'exhaustive',
     exploration: { violates, cluster, ...(sized === undefined ? {} : { sized }) },
-    run: (subject, options) => exploreAll({ ...spec, id, reading }, subject, options),
+    run: (subject, options) =>
+      options.case === undefined || subject.lab !== NO_LAB
+        ? exploreAll({ ...spec, id, reading }, subject, options)
+        : takeCase({ ...spec, id, reading }, subject, options),
   };
+}
+
+/** Takes only the steps of an earlier failure. */
+async function takeCase<P extends Protocol>(
+  spec: ClusterExplorationSpec<P> & TestDescription,
+  anySubject: Subject,
+  options: RunOptions,
+): Promise<RunReport> {
+  const session = new TestExecution(spec, anySubject, options);
+  const subject = session.subject<P>();
+  let taken: StepsTaken | undefined;
+  await session.attempt(async () => {
+    taken = explored(() => takeSteps(subject, spec.explore, options.case as RecordedSteps));
+    if (taken.broken === undefined) return;
+    const played = { ...spec.explore, seed: options.playedSeed ?? AS_SEARCHED };
+    await playBroken(subject, played, taken.broken, {
+      violates: spec.violates,
+      properties: spec.explore.properties,
+    });
+  });
+  return { ...session.report(), recordedSteps: taken };
 }
 
 async function exploreAll<P extends Protocol>(
@@ -124,7 +149,8 @@ async function exploreAll<P extends Protocol>(
   const session = new TestExecution(spec, anySubject, options);
   const subject = session.subject<P>();
   let seen: RunReport['explored'];
-  await session.attempt(async () => {
+  let steps: RecordedSteps | undefined;
+  const attempt = session.attempt(async () => {
     const usual = spec.explore.states ?? DEFAULT_STATES;
     const wanted = options.states ?? usual;
     const states = Math.min(wanted, options.maxStates ?? Infinity);
@@ -161,11 +187,18 @@ async function exploreAll<P extends Protocol>(
     // A student cannot raise the limit of a lab's test.
     const mayBeHidden =
       broken.kind === 'sometimes' && bound === 'messages' && subject.lab === NO_LAB;
-    await playBroken(subject, { ...spec.explore, seed }, broken as BrokenProperty, {
+    const repeatable = subject.lab === NO_LAB ? asCase(subject, spec.explore, broken) : undefined;
+    steps = repeatable?.steps;
+    await playBroken(subject, { ...spec.explore, seed }, repeatable?.broken ?? broken, {
       violates: spec.violates,
       properties: spec.explore.properties,
       ...(mayBeHidden && { advice: beyondTheLimit(spec.explore, broken.name) }),
     });
+  });
+  await attempt.catch((thrown: unknown) => {
+    throw steps !== undefined && thrown instanceof LabFailure
+      ? withVariation(thrown, steps)
+      : thrown;
   });
   return { ...session.report(), ...(seen === undefined ? {} : { explored: seen }) };
 }

@@ -5,7 +5,7 @@ import type { Cluster } from '../cluster/cluster.ts';
 import type { Act } from '../contract/act.ts';
 import type { Subject } from '../subject/subject.ts';
 import { explainedTest } from './explained.ts';
-import { LabFailure } from './lab-failure.ts';
+import { LabFailure, withVariation } from './lab-failure.ts';
 import type { LabTest } from './lab-test.ts';
 import type { RunOptions, RunReport } from './test-run.ts';
 
@@ -67,11 +67,6 @@ export function withCrashesBeforeSyncs(example: LabTest): LabTest {
     return isWatched || rehearsal === undefined ? example.run(subject, options) : rehearsal.report;
   };
   return { ...example, run };
-}
-
-function withVariation(failure: LabFailure, variation: Interruption): LabFailure {
-  const { test, violates, violation, cluster, ran } = failure;
-  return new LabFailure({ test, violates, violation, cluster, ran, variation });
 }
 
 async function rehearse(

@@ -56,7 +56,7 @@ export class LabFailure extends Error {
   readonly input: SmallestInput | undefined;
   /** For a test of random walks: the smallest walk. */
   readonly walk: SmallestInput | undefined;
-  /** For an example that has added faults to its scene: plain data that a replay gets back as its `case`. */
+  /** For an example that has added faults to its scene, or an exploration outside of labs: plain data that a replay gets back as its `case`. */
   readonly variation: unknown;
   /** The calls of the lab's functions, if no cluster failed. */
   readonly calls: Calls | undefined;
@@ -91,4 +91,10 @@ export class LabFailure extends Error {
     this.site = failure.site;
     this.ran = failure.ran ?? NOTHING_RAN;
   }
+}
+
+/** The failure of a test without drawn cases, with the data that a replay gets back as its `case`. */
+export function withVariation(failure: LabFailure, variation: unknown): LabFailure {
+  const { test, violates, violation, cluster, ran } = failure;
+  return new LabFailure({ test, violates, violation, cluster, ran, variation });
 }

@@ -17,7 +17,7 @@ export interface RunOptions {
   readonly maxStates?: number;
   /** Whether a property fails if no case meets one of its needs. Default true. */
   readonly checksNeeds?: boolean;
-  /** Run only this case of a property (as a failure or a trace names it), and do not shrink it. */
+  /** Run only this case of a property or an exploration (as a failure or a trace names it), and do not shrink it. */
   readonly case?: unknown;
   /** Shrink a failing case. Turn it off if only the verdict is needed. Default true. */
   readonly shrink?: boolean;
@@ -67,6 +67,12 @@ export interface RunReport {
     readonly neverMet?: string;
     /** A node of a program acted in two ways in the same state, so the search may have missed any run. */
     readonly hasHiddenState?: true;
+  };
+  /** An exploration with a `case` takes only the steps of that run. */
+  readonly recordedSteps?: {
+    readonly count: number;
+    /** The first step that the code can no longer take: its number from 1, and its description. */
+    readonly impossible?: { readonly step: number; readonly text: string };
   };
   /** The kinds of fault that a property's cases had. */
   readonly drawn?: {

@@ -28,7 +28,7 @@ export type Origin =
       /** The title of a test outside a lab, whose id may depend on the order of the tests. */
       readonly title?: string;
       readonly seed: number;
-      /** The case of a property, the course of a random walk, or the variation of an example. */
+      /** The case of a property, the course of a random walk, the steps of an exploration, or the variation of an example. */
       readonly case?: unknown;
       readonly cluster: number;
       /** Event limit, if it overrides the test's own. */
