@@ -60,6 +60,17 @@ it('does not call a run without requests linearizable', async () => {
   expect(JSON.parse(stdout)).toMatchObject({ lab: 'raft', reason: 'the time is up' });
 });
 
+it('does not pass a node that stops answering in the last second', async () => {
+  const kept = streams();
+  const terminal = new Terminal(kept);
+  const args = 'run raft --solution --nodes 1 --for 900ms --no-trace'.split(' ');
+  const ended = runProgram(args, { terminal, desk: new Desk(course.dir, terminal), env: {} });
+  const [, pid] = await vi.waitUntil(() => /Running: s1\D+(\d+)/.exec(kept.stdout.text), PATIENCE);
+  process.kill(Number(pid), 'SIGSTOP');
+  expect(await ended).toBe(2);
+  expect(kept.stdout.text).toContain('s1 is down: it was silent for');
+});
+
 it('warns of faults that are planned after the end of the run', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'netsplit-run-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));

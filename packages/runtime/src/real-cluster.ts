@@ -166,6 +166,11 @@ export class RealCluster implements RealClient {
     return this.pidOf(node) !== undefined;
   }
 
+  /** Asks each running node for a sign of life. {@link hasNodeInDoubt} is true until all have answered. */
+  callRoll(): void {
+    for (const remote of this.#remotes.values()) remote.callRoll();
+  }
+
   /** Whether a node is silent, and a few more seconds will show whether it hangs. */
   get hasNodeInDoubt(): boolean {
     return this.#remotes.values().some(({ isInDoubt }) => isInDoubt);

@@ -18,6 +18,7 @@ export class Connection {
   readonly #orders: string[] = [];
   #orderBytes = 0;
   #silentBeats = 0;
+  #isCalled = false;
   #work = 0;
   #hasEnded = false;
 
@@ -28,7 +29,10 @@ export class Connection {
     this.#heartbeat = setInterval(() => this.#beat(), limits.heartbeatMs);
     socket.on('message', (data) => this.#receive(String(data)));
     socket.on('ping', () => this.#count(1));
-    socket.on('pong', () => this.#count(1));
+    socket.on('pong', (payload) => {
+      if (String(payload) === ROLL_CALL) this.#isCalled = false;
+      this.#count(1);
+    });
     socket.on('close', () => this.end());
     socket.on('error', ({ code }: NodeJS.ErrnoException) => {
       const isTooLong = code === 'WS_ERR_UNSUPPORTED_MESSAGE_LENGTH';
@@ -44,10 +48,18 @@ export class Connection {
     if (this.#orderBytes > this.#limits.frameBytes / 2) this.#flush();
   }
 
-  /** Whether the node has left a ping unanswered for a whole heartbeat, but not for so long that it seems to hang. */
+  /** Asks for a sign of life. The node is in doubt until it answers. */
+  callRoll(): void {
+    if (this.#hasEnded) return;
+    this.#isCalled = true;
+    this.#socket.ping(ROLL_CALL);
+  }
+
+  /** Whether the node has not answered a roll call, or a ping for a whole heartbeat, and is not silent for so long that it seems to hang. */
   get isInDoubt(): boolean {
     const { suspectBeats } = this.#limits;
-    return !this.#hasEnded && this.#silentBeats > 1 && this.#silentBeats <= suspectBeats;
+    const isSilent = this.#isCalled || this.#silentBeats > 1;
+    return !this.#hasEnded && isSilent && this.#silentBeats <= suspectBeats;
   }
 
   /** Drops the node if it seems to hang. A kill would hide that. */
@@ -110,3 +122,5 @@ export class Connection {
 }
 
 const INVALID = 'it sent an invalid frame';
+/** A pong repeats the payload of its ping. */
+const ROLL_CALL = 'roll call';

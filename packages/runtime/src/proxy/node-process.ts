@@ -73,6 +73,10 @@ export class NodeProcess {
     return this.#ending !== undefined || this.#child.killed;
   }
 
+  callRoll(): void {
+    this.#connection?.callRoll();
+  }
+
   get isInDoubt(): boolean {
     return this.#connection?.isInDoubt === true;
   }

@@ -55,6 +55,10 @@ export class RemoteNode {
     return this.isUp ? this.#process?.pid : undefined;
   }
 
+  callRoll(): void {
+    this.#process?.callRoll();
+  }
+
   get isInDoubt(): boolean {
     return this.#process?.isInDoubt === true;
   }

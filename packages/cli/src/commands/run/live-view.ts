@@ -9,7 +9,7 @@ const REFRESH_MS = 100;
 const STATUS_LINE_MS = 1000;
 
 /** A run goes on after its time while a node is silent: otherwise an endless loop in its last seconds would pass. */
-const MOST_OVERTIME_MS = 6000;
+const MOST_OVERTIME_MS = 7000;
 
 /** Shows a running cluster. In a terminal, the status is the prompt for commands. */
 export class LiveView {
@@ -40,9 +40,13 @@ export class LiveView {
     this.say(wrap(`Commands: ${commandList(cluster)}. Ctrl-C stops, too.`, columns, ''));
     if (interactive) this.#readCommands(cluster);
     const endMs = cluster.nowMs + forMs;
+    let hasCalledRoll = false;
     const refresh = setInterval(() => {
+      const isTimeUp = cluster.nowMs >= endMs;
+      if (isTimeUp && !hasCalledRoll) cluster.callRoll();
+      hasCalledRoll = isTimeUp;
       const isWaiting = cluster.hasNodeInDoubt && cluster.nowMs < endMs + MOST_OVERTIME_MS;
-      if (cluster.nowMs >= endMs && !isWaiting) void cluster.stop('the time is up');
+      if (isTimeUp && !isWaiting) void cluster.stop('the time is up');
       else if (this.#terminal.closed) void cluster.stop();
       else this.#showStatus(cluster);
     }, REFRESH_MS);
