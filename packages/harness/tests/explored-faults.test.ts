@@ -128,6 +128,22 @@ test('a reported crash wipes the disk if the searched one does', async () => {
   expect(report).toContain('answered r2: 1');
 });
 
+test('a report lists a restart once', async () => {
+  class Lives extends Synced {
+    life = 0;
+    override onStart(): void {
+      this.life = Number(this.disk.read('life') ?? 0) + 1;
+      this.save('life', this.life);
+    }
+  }
+  const report = await reportOf(Lives, {
+    requests: [],
+    faults: { crashes: 1 },
+    properties: always(({ nodes }) => nodes['n1']?.fields['life'] !== 2),
+  });
+  expect(report.match(/#\d+ +n1 restart\w+/g)?.slice(1)).toEqual(['#4  n1 restarted']);
+});
+
 test('a report has the random numbers of the nodes’ first start', async () => {
   class Peer extends Synced {
     priority = 0;

@@ -21,11 +21,10 @@ export function withAllSteps(story: Story, trace: Trace): Story {
   const steps = first < 0 ? [] : trace.events.slice(first);
   if (steps.length > MOST_STEPS) return story;
   const isTold = (n: number): boolean => story.events.some((told) => told.n === n);
-  // The start of the node follows, and says more.
-  const more = steps.filter(
-    (event) => !isTold(event.n) && trace.faultOf(event)?.kind !== 'restart',
-  );
-  const events = [...story.events, ...more.map((event) => toldEvent(event, trace))];
+  const more = steps.filter(({ n }) => !isTold(n)).map((event) => toldEvent(event, trace));
+  // The start of the node follows a restart, and says more.
+  const restarts = steps.filter((event) => trace.faultOf(event)?.kind === 'restart');
+  const events = [...story.events, ...more].filter(({ n }) => restarts.every((one) => one.n !== n));
   return { ...story, until: undefined, events: events.toSorted((one, other) => one.n - other.n) };
 }
 
