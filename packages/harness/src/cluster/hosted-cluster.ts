@@ -20,12 +20,11 @@ import type {
 import { expectNoNearMiss, expectOptions, warnOnce } from '@netsplit/simulator/parts';
 import { ActLog } from './act-log.ts';
 import { BoundedRun, boundsOf } from './bounded-run.ts';
-import { capitalized } from './capitalized.ts';
 import { Causality } from './causality.ts';
 import { inspected } from './inspected.ts';
 import type { ClusterPlace } from './cluster-place.ts';
 import type { Cluster, ClusterSpec, Evidence, Invariant } from './cluster.ts';
-import { actDescribedBy, actOf } from './evidence.ts';
+import { Findings } from './findings.ts';
 import { Reads } from './reads.ts';
 import { NO_LAB, type Protocol } from '../contract/contract.ts';
 import { withInputs } from './node-inputs.ts';
@@ -35,7 +34,6 @@ import { invariantObserver } from './invariant.ts';
 import { type Operation, Operations } from '../contract/operation.ts';
 import type { RecordedViolation } from '../contract/recorded-violation.ts';
 import { Violated } from '../contract/violation.ts';
-import { unansweredBy, waitingLongest, describeWaiting } from './waiting.ts';
 import { asCondition, expectCondition } from '../contract/condition.ts';
 
 /** The limit of a cluster that names none. */
@@ -76,6 +74,7 @@ export class HostedCluster<P extends Protocol = Protocol> implements Cluster<P> 
   /** Holds the events of a cluster that is run by hand. In a replay it stays empty: the recording chooses. */
   readonly #byHand: ManualScheduler | undefined;
   readonly #reads = new Reads();
+  readonly #findings: Findings<P>;
   #causality: Causality | undefined;
   #failedExpectation: string | undefined;
 
@@ -122,6 +121,13 @@ export class HostedCluster<P extends Protocol = Protocol> implements Cluster<P> 
             scheduler: place.scheduler?.(place.ordinal) ?? spec.scheduler ?? this.#byHand,
           })
         : origin.#simulation.fork({ scheduler: spec.scheduler, observe });
+    this.#findings = new Findings({
+      cluster: this,
+      simulation: this.#simulation,
+      operations: this.#operations,
+      // The tests of a lab pass their evidence, or were tried without it.
+      reads: isOfLab ? undefined : this.#reads,
+    });
     const run = new BoundedRun({
       simulation: this.#simulation,
       hosting,
@@ -217,28 +223,8 @@ export class HostedCluster<P extends Protocol = Protocol> implements Cluster<P> 
       const doing = `was waiting for this: ${what}`;
       throw new Violated({ ...thrown.violation, doing }, thrown.cluster);
     }
-    const cause = options.cause?.();
-    const at = cause && this.#actAt(cause.sentence, cause.at);
-    throw new Violated(
-      {
-        kind: 'stalled',
-        sentence: `this did not happen within ${Math.max(0, Math.round(options.withinMs))} ms: ${what}${cause ? `. ${capitalized(cause.sentence, this.nodes)}` : ''}`,
-        goal: what,
-        withinMs: options.withinMs,
-        waiting: describeWaiting(this, this.#simulation.pending(), {
-          heldCount: this.#simulation.heldCount,
-          hasCause: cause !== undefined,
-        }),
-        waitsFor: waitingLongest(this.operations)?.id,
-        unanswered: unansweredBy(this.operations, this.nowMs).map(({ id }) => id),
-        stuck: this.#simulation.pendingCount === 0,
-        event: this.#simulation.eventCount,
-        atMs: this.nowMs,
-        ...(cause?.advice !== undefined && { advice: cause.advice }),
-        ...(at && { event: at.event, atMs: at.atMs, noticedAt: this.#simulation.eventCount }),
-      },
-      this.#ordinal,
-    );
+    const stall = this.#findings.stall(what, options.withinMs, options.cause?.());
+    throw new Violated(stall, this.#ordinal);
   }
 
   pending(): readonly PendingDescription[] {
@@ -385,22 +371,6 @@ export class HostedCluster<P extends Protocol = Protocol> implements Cluster<P> 
 
   #fail(sentence: string, at: Evidence<P> | undefined, advice?: string): never {
     this.#failedExpectation ??= sentence;
-    const { eventCount } = this.#simulation;
-    const shown = typeof at === 'number' ? undefined : this.#actAt(sentence, at);
-    const event = typeof at === 'number' ? at : (shown?.event ?? eventCount);
-    const atMs = shown?.atMs ?? this.nowMs;
-    const noticed = event < eventCount ? { noticedAt: eventCount } : {};
-    const violation = { kind: 'expectation', sentence, event, atMs, ...noticed } as const;
-    throw new Violated(advice === undefined ? violation : { ...violation, advice }, this.#ordinal);
-  }
-
-  /** The act that shows a failure. */
-  #actAt(sentence: string, at: Act<P> | Operation<P> | undefined): Act | undefined {
-    const { all } = this.#acts;
-    if (at !== undefined) return actOf(at, all);
-    // The tests of a lab pass their evidence, or were tried without it.
-    const isOfLab = this.#hosting.contract.lab !== NO_LAB;
-    const read = isOfLab ? [] : this.#reads.among(all, this.eventCount);
-    return actDescribedBy(sentence, all, this.#operations.all, read);
+    throw new Violated(this.#findings.unmet(sentence, at, advice), this.#ordinal);
   }
 }
