@@ -1,7 +1,10 @@
 // The explorer and the simulator run nodes with separate code. A counterexample must take the same course in both.
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { Node, type NodeId } from '@netsplit/simulator';
 import fc from 'fast-check';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { clusterExploration, type Exploration, runTests, subjectOf } from '../src/index.ts';
 
 const STEPS = ['write', 'sync', 'read', 'send', 'set', 'cancel', 'draw', 'clock'] as const;
@@ -65,7 +68,9 @@ const settings = fc.record({
   ),
 });
 
-test('a counterexample ends in the same state in the simulator as in the search', async () => {
+test('a counterexample ends in the same state in the search, in the simulator and from its recorded steps', async () => {
+  const traceDir = mkdtempSync(join(tmpdir(), 'netsplit-played-'));
+  onTestFinished(() => rmSync(traceDir, { recursive: true }));
   let played = 0;
   const property = fc.asyncProperty(
     programs,
@@ -94,12 +99,18 @@ test('a counterexample ends in the same state in the simulator as in the search'
       const reading = { work: '', section: '' };
       const tests = [clusterExploration({ id: 'A1', title: 'it', reading, violates: '', explore })];
       const subject = subjectOf({ node: nodeOf(program) });
-      const [result] = await runTests({ tests, subject, twice: false });
+      const [result] = await runTests({ tests, subject, twice: false, traceDir });
       if (result?.failure === undefined) return;
       played += 1;
       expect(result.failure.violation.sentence, result.failure.text).toBe(
         '“the nodes avoid one of their states” does not hold',
       );
+      // The trace has the steps, and they alone lead to that state again.
+      const trace = readFileSync(result.failure.traceFile ?? '', 'utf8');
+      const { origin } = JSON.parse(trace.slice(0, trace.indexOf('\n')));
+      expect(origin.case).toBeDefined();
+      const again = tests[0]?.run(subject, { seed: 1, runs: 1, states: 1, case: origin.case });
+      await expect(again).rejects.toThrow(result.failure.violation.sentence);
     },
   );
   await fc.assert(property, { seed: 1, numRuns: 120 });
