@@ -56,6 +56,20 @@ describe('the fault behind an event', () => {
   });
 });
 
+it.each([
+  [1, 2],
+  [2, 1],
+])('a cut at %i ms explains its drops, though the receiver crashed at %i ms', (cutMs, crashMs) => {
+  const model = runWith(
+    { kind: 'cut', atMs: cutMs, links: [['n1', 'n2']] },
+    { kind: 'crash', atMs: crashMs, node: 'n2' },
+  );
+  const said = model.trace.events.flatMap((event, at) =>
+    event.kind === 'drop' ? `${event.why}: ${faultBehind(model, at)?.how}` : [],
+  );
+  expect(new Set(said)).toEqual(new Set(['cut: the link was cut', 'down: n2 was down']));
+});
+
 it('the causes of a corrupted message begin with the corruption', () => {
   const model = runWith(
     { kind: 'link', ...link, corruptProbability: 1 },

@@ -1,4 +1,4 @@
-import { isCrash, type Fault, type TraceEffect } from '@netsplit/simulator/trace';
+import { isCrash, type Fault, type TraceEffect, type TraceEvent } from '@netsplit/simulator/trace';
 import { KIND, NONE } from './columns.ts';
 import { cutsLink, type FaultSpan } from './fault-spans.ts';
 import { FATE } from './flights.ts';
@@ -84,8 +84,7 @@ function behindTimer(model: RunModel, at: number): FaultEvidence | undefined {
   for (let position = at; position > set; position--) {
     if (columns.kind[position] !== KIND.drop || columns.lane[position] !== lane) continue;
     const event = model.eventAt(position);
-    const span =
-      event?.kind === 'drop' ? cutting(model, event.from, event.node, position) : undefined;
+    const span = event?.kind === 'drop' ? dropping(model, event, position) : undefined;
     if (span !== undefined && event !== undefined) {
       return { at: span.from, how: `what others sent to ${event.node} was lost meanwhile` };
     }
@@ -98,7 +97,7 @@ function behindTimer(model: RunModel, at: number): FaultEvidence | undefined {
     if (losing !== undefined) return losing;
     if (flights.fate[flight] !== FATE.dropped) continue;
     const end = model.eventAt(flights.ended[flight] ?? NONE);
-    const span = end?.kind === 'drop' ? cutting(model, end.from, end.node, sent) : undefined;
+    const span = end?.kind === 'drop' ? dropping(model, end, sent) : undefined;
     if (span !== undefined)
       return { at: span.from, how: `messages to it were under way that were lost later` };
   }
@@ -125,7 +124,7 @@ function behindMessage(model: RunModel, at: number): FaultEvidence | undefined {
   if (flight === NONE || event === undefined || !('from' in event)) return undefined;
   if (event.kind === 'drop') {
     if (event.why === 'hand') return undefined;
-    const span = cutting(model, event.from, event.node, at);
+    const span = dropping(model, event, at);
     return (
       span && {
         at: span.from,
@@ -213,18 +212,17 @@ function loses(fault: Fault): boolean {
   return (fault.lossProbability ?? 0) > 0 || (fault.burstLoss ?? fault.maxQueued) !== undefined;
 }
 
-/** The fault that cuts a link at an event. */
-function cutting(
+/** The fault that is active at an event, and is the recorded reason of a drop: the crash of the receiver, or a cut of the link. */
+function dropping(
   model: RunModel,
-  from: string | undefined,
-  to: string,
+  { why, from = '', node }: Extract<TraceEvent, { readonly kind: 'drop' }>,
   at: number,
 ): FaultSpan | undefined {
+  const isReason = (fault: Fault): boolean =>
+    why === 'down'
+      ? fault.kind === 'crash' && fault.node === node
+      : why === 'cut' && cutsLink(fault, from, node);
   return model.faults.findLast(
-    (span) =>
-      span.from <= at &&
-      (span.to ?? Infinity) > at &&
-      (cutsLink(span.fault, from ?? '', to) ||
-        (span.fault.kind === 'crash' && span.fault.node === to)),
+    (span) => span.from <= at && (span.to ?? Infinity) > at && isReason(span.fault),
   );
 }
