@@ -12,6 +12,8 @@ Netsplit starts the program, tells it of events, and performs what the handlers 
 follow from its events: take the time from `self.now()`, and random numbers from `self.random`.
 """
 
+import _thread
+import builtins
 import collections.abc
 import copy
 import decimal
@@ -75,75 +77,86 @@ class Node:
 
     def now(self):
         """The node's own clock, in milliseconds."""
-        return self._now_ms
+        return self._netsplit.now_ms if self._netsplit else 0
 
     def send(self, to, message):
         """Send a message: dicts, lists, strings, numbers, True, False and None. It may be lost, late, or come twice."""
-        self._do("send", to=_text(to, "the receiver"), message=message)
+        _do(self, "send", to=_text(to, "the receiver"), message=message)
 
     def broadcast(self, message):
         """Send a message to all peers."""
-        self._do("broadcast", message=message)
+        _do(self, "broadcast", message=message)
 
     def set_timer(self, name, delay_ms):
         """Call `on_timer(name)` after a delay. A timer of the same name is replaced."""
-        self._do("timer", name=_text(name, "the name of a timer"), delayMs=delay_ms)
+        _do(self, "timer", name=_text(name, "the name of a timer"), delayMs=delay_ms)
 
     def cancel_timer(self, name):
-        self._do("cancel", name=_text(name, "the name of a timer"))
+        _do(self, "cancel", name=_text(name, "the name of a timer"))
 
     def respond(self, id, response):
         """Answer a client's request."""
-        self._do("respond", id=_text(id, "the id of a request"), response=response)
+        _do(self, "respond", id=_text(id, "the id of a request"), response=response)
 
     def output(self, kind, data):
         """Tell the world that something has happened, as the lab's contract asks."""
-        self._do("output", kind=kind, data=data)
+        _do(self, "output", kind=kind, data=data)
 
     def note(self, text):
         """Write a line beside this event in the run's picture."""
-        self._do("note", text=text)
+        _do(self, "note", text=text)
 
     def write(self, key, value):
         """Write to the disk. A crash may lose what was not synced."""
-        self._disk[key] = json.loads(json.dumps(value))
-        self._do("write", key=_text(key, "a key on the disk"), value=value)
+        self._netsplit.disk[key] = json.loads(json.dumps(value))
+        _do(self, "write", key=_text(key, "a key on the disk"), value=value)
 
     def delete(self, key):
-        self._disk.pop(key, None)
-        self._do("write", key=_text(key, "a key on the disk"))
+        self._netsplit.disk.pop(key, None)
+        _do(self, "write", key=_text(key, "a key on the disk"))
 
     def sync(self):
         """Make all writes outlive a crash."""
-        self._do("sync")
+        _do(self, "sync")
 
     def read(self, key, default=None):
         """What the disk has under a key. A key that a crash tore gives the default, as a missing one does."""
-        value = self._disk.get(key, _NoValue)
+        value = self._netsplit.disk.get(key, _NoValue)
         return copy.deepcopy(default if value is _NoValue else value)
 
     def keys(self):
         """The keys that the disk has. Those that a crash tore are among them."""
-        return list(self._disk)
+        return list(self._netsplit.disk)
 
-    # The rest is for `run`.
+    # One name for all that the library keeps, so that a node is free to use any other.
+    _netsplit = None
 
-    _draws = None
-    _effects = None
-    _now_ms = 0
-    _disk = None
-    _not_copied = None
-    _id_and_peers = None
 
-    def _do(self, what, **details):
-        if self._effects is None:
-            raise RuntimeError(f"{what}: a node can act only while one of its handlers runs")
-        # Written out at once: a list that changes after it was sent must not change the message.
-        try:
-            self._effects.append(_encode({"do": what, **details}))
-        except (TypeError, ValueError) as error:
-            allowed = "dicts, lists, strings, finite numbers, True, False and None"
-            raise TypeError(f"{what} takes {allowed}: {error}") from None
+class _Life:
+    """What the library keeps for a node from its start to its crash."""
+
+    #: A list while a handler runs.
+    effects = None
+    now_ms = 0
+    #: Why the node cannot go on, if it is a copy that failed.
+    not_copied = None
+
+    def __init__(self, node, disk):
+        self.id_and_peers = {"id": node.id, "peers": node.peers}
+        self.draws = node.random
+        self.disk = disk
+
+
+def _do(node, what, **details):
+    life = node._netsplit
+    if life is None or life.effects is None:
+        raise RuntimeError(f"{what}: a node can act only while one of its handlers runs")
+    # Written out at once: a list that changes after it was sent must not change the message.
+    try:
+        life.effects.append(_encode({"do": what, **details}))
+    except (TypeError, ValueError) as error:
+        allowed = "dicts, lists, strings, finite numbers, True, False and None"
+        raise TypeError(f"{what} takes {allowed}: {error}") from None
 
 
 class Replica(Node):
@@ -273,7 +286,7 @@ class _Output:
             if self.node is None:
                 print(line, file=sys.stderr, flush=True)
             else:
-                self.node._do("log", text=line)
+                _do(self.node, "log", text=line)
         return len(text)
 
     def flush(self):
@@ -343,9 +356,13 @@ class _Copier(pickle.Pickler):
         file = io.BytesIO()
         try:
             cls(file, pickle.HIGHEST_PROTOCOL).dump(value)
-            return pickle.loads(file.getvalue())
+            file.seek(0)
+            return _CopyReader(file).load()
         finally:
             cls.shared.clear()
+
+    def persistent_id(self, value):
+        return id(value) if id(value) in _constants else None
 
     def reducer_override(self, value):
         if value is _shared:
@@ -357,8 +374,14 @@ class _Copier(pickle.Pickler):
         if isinstance(value, types.FunctionType) and "<" in value.__qualname__:
             defaults = (value.__defaults__, value.__kwdefaults__)
             return _function, (self._share(value), value.__closure__, *defaults)
-        if isinstance(value, (type, types.FunctionType, types.ModuleType, enum.Enum)):
+        if isinstance(value, (type, types.FunctionType, types.ModuleType, enum.Enum)) or type(value) is object:
             return _shared, (self._share(value),)
+        # Every queue.Queue has a lock. No handler runs during a copy, so it is free.
+        if type(value) in _LOCKS:
+            return _LOCKS[type(value)], ()
+        # From Python 3.14 on, a counter tells its numbers only in its text.
+        if type(value) is itertools.count:
+            return itertools.count, tuple(json.loads(f"[{repr(value)[len('count(') : -1]}]"))
         if hasattr(value, "__deepcopy__"):
             return _shared, (self._share(copy.deepcopy(value)),)
         return NotImplemented
@@ -366,6 +389,31 @@ class _Copier(pickle.Pickler):
     def _share(self, value):
         self.shared.append(value)
         return len(self.shared) - 1
+
+
+class _CopyReader(pickle.Unpickler):
+    def persistent_load(self, key):
+        return _constants[key]
+
+
+_LOCKS = {_thread.LockType: _thread.allocate_lock, _thread.RLock: _thread.RLock}
+
+#: The program's constants, by their ids. A copy shares them, so that `self.role is LEADER` stays true.
+_constants = {}
+
+
+def _note_constants(values, modules):
+    """Finds texts, and objects of the program's classes, in its modules and classes. A node may change a list, so none is shared."""
+    for value in values:
+        if id(value) in _constants:
+            continue
+        if isinstance(value, type) and value.__module__ in modules:
+            _constants[id(value)] = value
+            _note_constants((item for name, item in vars(value).items() if not name.endswith("__")), modules)
+        elif type(value) is tuple:
+            _note_constants(value, modules)
+        elif type(value) is str or type(value).__module__ in modules:
+            _constants[id(value)] = value
 
 
 def _shared(place):
@@ -407,7 +455,8 @@ def _copy_of(node):
                 # A helper that knows its node fails, too.
                 if isinstance(value, collections.abc.Iterator):
                     break
-        failed._not_copied = f"a search cannot copy {name} ({error}): keep only data in the fields"
+        failed._netsplit = copy.copy(node._netsplit)
+        failed._netsplit.not_copied = f"a search cannot copy {name} ({error}): keep only data in the fields"
         return failed
 
 
@@ -418,13 +467,15 @@ def _breakpoint():
     pdb.Pdb(stdin=open("/dev/tty"), stdout=open("/dev/tty", "w")).set_trace(sys._getframe(1))
 
 
-_OWN = ("random", "_draws", "_effects", "_now_ms", "_disk", "_not_copied", "_id_and_peers")
+def _input(prompt=""):
+    raise RuntimeError("a node cannot read the keyboard. To stop at a line, call breakpoint() and add --patience 1h")
 
 
 def _state_of(node):
     """The fields of a node as JSON. `id` and `peers` count only if a handler has overwritten them."""
     fields = _fields(node)
-    hidden = (*_OWN, *(key for key, value in node._id_and_peers.items() if fields.get(key) == value))
+    unchanged = (key for key, value in node._netsplit.id_and_peers.items() if fields.get(key) == value)
+    hidden = ("random", "_netsplit", *unchanged)
     return {key: _plain(value) for key, value in fields.items() if key not in hidden}
 
 
@@ -466,10 +517,23 @@ def _plain(value, above=()):
         return {"$function": value.__name__, "self": _plain(value.__self__, above)}
     if isinstance(value, types.FunctionType):
         return _plain(_held(value), above)
-    fields = _fields(value)
+    fields = _fields(value) or _pickled(value)
     if not fields and not hasattr(value, "__dict__"):
         return f"<{kind.__name__}>"
     return _plain({"$class": kind.__name__, **fields}, above)
+
+
+def _pickled(value):
+    """The data of an object that is written in C, such as a StringIO or an iterator: it has no fields."""
+    # A generator of random numbers has 625 of them, which would fill every report.
+    if isinstance(value, (random.Random, types.BuiltinFunctionType)):
+        return {}
+    try:
+        _, arguments, *rest = value.__reduce_ex__(2)
+    except Exception:
+        return {}
+    data = [part for part in (*arguments, *rest[:1]) if part is not None and part is not type(value)]
+    return {"$data": data} if data else {}
 
 
 def _held(function):
@@ -531,10 +595,10 @@ def _node_functions():
     """Yields functions of the modules random and time, each with a function that asks a node instead."""
     for name in random.__all__:
         if hasattr(random.Random, name):
-            yield getattr(random, name), lambda node, *args, _name=name, **named: getattr(node._draws, _name)(*args, **named)
+            yield getattr(random, name), lambda node, *args, _name=name, **named: getattr(node._netsplit.draws, _name)(*args, **named)
     for name in ("time", "monotonic", "perf_counter"):
-        yield getattr(time, name), lambda node: node._now_ms / 1000
-        yield getattr(time, f"{name}_ns"), lambda node: round(node._now_ms * 1e6)
+        yield getattr(time, name), lambda node: node._netsplit.now_ms / 1000
+        yield getattr(time, f"{name}_ns"), lambda node: round(node._netsplit.now_ms * 1e6)
 
 
 def _in_handlers(function, replacement):
@@ -544,12 +608,17 @@ def _in_handlers(function, replacement):
     return call
 
 
+def _own_modules():
+    """The main module, and those beside this file."""
+    folder = os.path.dirname(os.path.abspath(__file__)) + os.sep
+    beside = [one for one in list(sys.modules.values()) if str(getattr(one, "__file__", "")).startswith(folder)]
+    return [sys.modules["__main__"], *beside]
+
+
 def _make_runs_repeat():
     """Replaces those functions, also where a file beside this one has imported them by name."""
     replacements = {id(function): _in_handlers(function, other) for function, other in _node_functions()}
-    folder = os.path.dirname(os.path.abspath(__file__)) + os.sep
-    own = [one for one in list(sys.modules.values()) if str(getattr(one, "__file__", "")).startswith(folder)]
-    for module in (random, time, sys.modules["__main__"], *own):
+    for module in (random, time, *_own_modules()):
         for name, value in list(vars(module).items()):
             if id(value) in replacements:
                 setattr(module, name, replacements[id(value)])
@@ -561,6 +630,10 @@ def run(roles, functions=None):
     # Netsplit ends a program that does not answer with SIGABRT: this prints where it was.
     faulthandler.enable()
     _make_runs_repeat()
+    modules = {module.__name__: module for module in _own_modules() if module.__name__ != __name__}
+    _note_constants((value for module in modules.values() for value in vars(module).values()), modules)
+    # It would wait for the next event, or take it away.
+    builtins.input = _input
     if sys.breakpointhook is sys.__breakpointhook__:
         sys.breakpointhook = _breakpoint
 
@@ -577,14 +650,14 @@ def run(roles, functions=None):
             node = role.__new__(role)
             vars(node).update(copy.deepcopy(_class_fields(role)))
             node.id, node.peers = line["id"], tuple(line["peers"])
-            node._id_and_peers = {"id": node.id, "peers": node.peers}
-            node.random = node._draws = (_AskedRandom if line.get("asksDraws") else random.Random)(line["seed"])
-            node._disk = {**line["disk"], **dict.fromkeys(line.get("damaged", ()), _NoValue)}
+            node.random = (_AskedRandom if line.get("asksDraws") else random.Random)(line["seed"])
+            node._netsplit = _Life(node, {**line["disk"], **dict.fromkeys(line.get("damaged", ()), _NoValue)})
             nodes[node_number] = node
         node = nodes[node_number]
-        if node._not_copied is not None:
-            return json.dumps({"error": {"message": node._not_copied}})
-        node._now_ms, node._effects, output.node = line["nowMs"], [], node
+        life = node._netsplit
+        if life.not_copied is not None:
+            return json.dumps({"error": {"message": life.not_copied}})
+        life.now_ms, life.effects, output.node = line["nowMs"], [], node
         error = None
         try:
             if kind == "start":
@@ -596,10 +669,10 @@ def run(roles, functions=None):
                 _call_handler(node, "on_timer", "onTimer", line["name"])
             elif kind == "request":
                 _call_handler(node, "on_request", "onRequest", line["id"], line["request"])
-        except Exception as thrown:
+        except (Exception, SystemExit) as thrown:
             error = _error(thrown)
         output.end_line()
-        effects, node._effects, output.node = node._effects, None, None
+        effects, life.effects, output.node = life.effects, None, None
         answer = f'{{"effects":[{",".join(effects)}]'
         return answer + ("}" if error is None else f',"error":{json.dumps(error)}}}')
 
@@ -615,7 +688,7 @@ def run(roles, functions=None):
         if kind == "call":
             try:
                 return json.dumps({"result": (functions or {})[line["name"]](*line["args"])})
-            except Exception as thrown:
+            except (Exception, SystemExit) as thrown:
                 return json.dumps({"error": _error(thrown)})
             finally:
                 output.end_line()

@@ -343,3 +343,64 @@ run({"node": Odd})
 `;
   expect(answersOf(program, { ...START, nowMs: 1500 })).toEqual([shows([1.5, 1.5e9])]);
 });
+
+/** The answers of a node that starts and is copied, to a timer of the copy and to a question for its state. */
+function copied(top: string, onStart: string, onTimer: string): readonly unknown[] {
+  const program = `
+from netsplit import Node, run
+${top}
+class Odd(Node):
+    def on_start(self):
+        ${onStart}
+    def on_timer(self, name):
+        ${onTimer}
+run({"node": Odd})`;
+  const lines = [START, COPY, { ...TIMER, node: 2 }, { type: 'state', node: 2 }];
+  return answersOf(program, ...lines).slice(2);
+}
+
+test.skipIf(!hasPython)('a node may use any private name, and its state shows it', () => {
+  const names = ['_do', '_effects', '_disk', '_now_ms', '_draws', '_not_copied'];
+  const onStart = `${names.map((name) => `self.${name}`).join(' = ')} = 7`;
+  expect(copied('', onStart, 'self.output("seen", [self.now(), self.keys()])')).toEqual([
+    shows([0, []]),
+    { state: Object.fromEntries(names.map((name) => [name, 7])) },
+  ]);
+});
+
+test.skipIf(!hasPython)('a copy has the same constants, but its own lists', () => {
+  const top = `
+class Phase: pass
+class Phases:
+    IDLE = Phase()
+NOBODY, LEADER, ALL, EMPTY = object(), "leader", (Phase(),), []`;
+  const onStart = 'self.held, self.list = [NOBODY, LEADER, Phases.IDLE, ALL[0]], EMPTY';
+  const onTimer = `self.output("seen", [a is b for a, b in zip([*self.held, self.list], [NOBODY, LEADER, Phases.IDLE, ALL[0], EMPTY])])`;
+  expect(copied(top, onStart, onTimer)[0]).toEqual(shows([true, true, true, true, false]));
+});
+
+test.skipIf(!hasPython)('a node with a lock, a queue or a counter can be copied', () => {
+  const onStart =
+    'self.lock, self.ids, self.queue = threading.RLock(), itertools.count(5, 2), queue.PriorityQueue(); self.queue.put(next(self.ids))';
+  const onTimer = 'with self.lock: self.output("seen", [self.queue.get(), next(self.ids)])';
+  expect(copied('import itertools, queue, threading', onStart, onTimer)[0]).toEqual(shows([5, 7]));
+});
+
+test.skipIf(!hasPython)('the state shows the data of objects that have no fields', () => {
+  const onStart =
+    'self.text, self.rest, self.later = io.StringIO("kept"), iter(["next"]), functools.partial(print, "bound")';
+  const [, state] = copied('import functools, io', onStart, 'pass');
+  expect(JSON.stringify(state)).toMatch(/kept.*next.*bound/);
+});
+
+test.skipIf(!hasPython).each([
+  ['input("go on?")', /cannot read the keyboard.*breakpoint\(\)/],
+  ['sys.exit("bad")', /^SystemExit: bad/],
+])('%s fails its handler, at its line', (onTimer, said) => {
+  expect(copied('import sys', 'pass', onTimer)[0]).toMatchObject({
+    error: {
+      message: expect.stringMatching(said) as unknown,
+      trace: expect.stringContaining('line 8, in on_timer') as unknown,
+    },
+  });
+});
