@@ -1,4 +1,4 @@
-import type { Language } from './language.ts';
+import { type Language, LANGUAGES } from './language.ts';
 import { pascalCase, snakeCase } from './spelling.ts';
 
 type Words = Readonly<Record<Language, string>>;
@@ -39,13 +39,40 @@ const METHOD =
 /** In Go and Rust, single quotes make a character. */
 const FIRST_ARGUMENT = /(?<=\w\()'([^'"]*)'/g;
 
+/** A sentence on the lab's own starter. A program's starter has only empty handlers. */
+const ON_THE_STARTER = /\bIn the starter, .{1,200}?\.( |$)/g;
+
 type Errors = readonly (readonly [error: RegExp, advice: string])[];
 
-/** Errors of a language that have a cause peculiar to Netsplit. */
+/** Errors of a language that have a cause peculiar to Netsplit, or to JSON. */
 const ERRORS: Errors = [
   [
     /^ModuleNotFoundError: /m,
     'As in grading, a folder has only the standard library and its own files.',
+  ],
+  [
+    /^AttributeError: 'dict' object has no attribute/m,
+    'Messages and requests are dicts, also those that have a class in contract.py: write message["kind"], not message.kind.',
+  ],
+  [
+    /Object of type (frozenset|set|dict_keys|dict_values|deque) is not JSON serializable/,
+    'Make a list of it: sorted(…) for a set, list(…) for the others.',
+  ],
+  [
+    /Object of type \w+ is not JSON serializable/,
+    'Use dataclasses.asdict(…) for a dataclass, and .value for an Enum. What you get back is a plain dict or value.',
+  ],
+  [
+    /unhashable type: 'list'|not supported between instances of '(list' and 'tuple|tuple' and 'list)'/,
+    'A tuple in a message or on the disk comes back as a list. Make it a tuple again with tuple(…).',
+  ],
+  [
+    /^panic: interface conversion: interface \{\} is (float64|\[\]interface|map\[string\]interface)/m,
+    'In an any, each number of JSON is a float64, each list a []any, and each object a map[string]any. Decode into a struct instead: netsplit.As[Reply](message).',
+  ],
+  [
+    /^panic: assignment to entry in nil map/m,
+    'A map is nil until you make it. Make those of a node in OnStart, and one inside a map or a struct before its first entry.',
   ],
   [
     /^fatal error: all goroutines are asleep/m,
@@ -97,6 +124,8 @@ export function adviceIn(language: Language | undefined, advice: string): string
       text.replace(new RegExp(`\\b${name.replaceAll('.', '\\.')}\\b`, 'g'), words[language]),
     advice,
   )
+    .replace(/(?<![\w/])contract\.ts\b/g, LANGUAGES[language].contract)
+    .replace(ON_THE_STARTER, '')
     .replace(METHOD, (_, name: string) => `${NODE[language]}.${spelled(name)}`)
     .replace(/\bthis\.disk\b/g, NODE[language])
     .replace(/\bthis\.(?=[a-z])/g, `${SELF[language]}.`)

@@ -10,6 +10,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
+import { ownFrames, withoutRustFrames } from './own-frames.ts';
 
 /** Of a longer output, only the end is read. */
 const MOST_READ_BYTES = 64 * 1024;
@@ -29,7 +30,7 @@ export class ErrorOutput {
     // Most events print nothing, and this read costs less than asking for the size.
     if (readSync(this.fd, ONE_BYTE, 0, 1, this.#taken) === 0) return [];
     const { text, size } = this.#readFrom(this.#taken);
-    const lines = text.replace(/\r?\n$/, '').split(/\r?\n/);
+    const lines = withoutRustFrames(text.replace(/\r?\n$/, '').split(/\r?\n/));
     const leftOut = size - this.#taken - MOST_READ_BYTES;
     this.#taken = size;
     if (size > MOST_KEPT_BYTES) {
@@ -39,17 +40,12 @@ export class ErrorOutput {
     return leftOut > 0 ? [`(${leftOut} bytes are left out)`, ...lines] : lines;
   }
 
-  /** The lines that say where the program was at its end. Go prints them first, and then all of its threads. */
+  /** The lines that say where the program was at its end. */
   lastWords(): string {
     const lines = this.#readFrom(0).text.trimEnd().split('\n');
-    const main = lines.findIndex((line) => line.startsWith('goroutine 1 '));
-    if (main === -1) return lines.slice(-MOST_LAST_LINES).join('\n');
-    const reasons = lines.filter((line) => /^(panic|fatal error): /.test(line));
-    const places = lines
-      .slice(main)
-      .flatMap((line) => /^\t(.*\.go:\d+)/.exec(line)?.[1] ?? [])
-      .filter((place) => !/\/runtime\/|\/netsplit\.go:/.test(place));
-    return [...reasons, ...places].slice(0, MOST_LAST_LINES).join('\n');
+    return (ownFrames(lines)?.slice(0, MOST_LAST_LINES) ?? lines.slice(-MOST_LAST_LINES)).join(
+      '\n',
+    );
   }
 
   close(): void {

@@ -8,8 +8,12 @@ import { runnable } from './build.ts';
 import { LifeRecord } from './flaws/life-record.ts';
 import { machineTime } from './flaws/machine-time.ts';
 import { misfitMessage } from './flaws/misfit-message.ts';
+import { numberKey } from './flaws/number-key.ts';
 import { outsideState } from './flaws/outside-state.ts';
+import { type OwnCode, searchOwnCode } from './flaws/own-code.ts';
 import { roundedNumber } from './flaws/rounded-number.ts';
+import { slipIn } from './flaws/slips/slip.ts';
+import { withUnrepeatableLines } from './flaws/unrepeatable-lines.ts';
 import { givenFunctionReminder } from './given-functions.ts';
 import { isLanguage, type Language } from './language.ts';
 import { LIMIT_MS, type ProcessOptions, startProcess } from './local-process.ts';
@@ -87,9 +91,12 @@ export function openProgram(
     nodesFor: (context) => processAt(slots?.next(context) ?? 0),
   });
   const remind = labDir === undefined ? undefined : givenFunctionReminder(labDir);
+  const ownCode = (): OwnCode | undefined =>
+    isFolder ? searchOwnCode(resolve(cwd, options.command)) : undefined;
   return {
     ...subject,
-    reword: (advice) => adviceIn(language, remind?.(advice) ?? advice),
+    reword: (advice) =>
+      adviceIn(language, withUnrepeatableLines(remind?.(advice) ?? advice, ownCode)),
     copies,
     language,
     watchForFlaw: () => {
@@ -97,14 +104,17 @@ export function openProgram(
       const { lives } = record;
       return async () => {
         record = undefined;
-        const waiting = isFolder ? machineTime(resolve(cwd, options.command), lives) : undefined;
+        const code = ownCode();
+        const waiting = code && machineTime(code, lives);
         if (waiting !== undefined) return adviceIn(language, waiting);
         const types = labDir === undefined ? [] : (await outlineOf(labDir)).definitions;
         return (
           misfitMessage(lives, types) ??
+          (code && slipIn(code)) ??
           (isOneProcess ? undefined : outsideState(lives, start, language)) ??
           (labDir === undefined ? undefined : (await mistranslationOf(labDir))?.(lives)) ??
-          roundedNumber(lives)
+          roundedNumber(lives) ??
+          (code && numberKey(code, lives))
         );
       };
     },

@@ -1,6 +1,6 @@
 import type { Language } from '../language.ts';
 import type { Life } from './life-record.ts';
-import { searchOwnCode } from './own-code.ts';
+import type { OwnCode } from './own-code.ts';
 
 const THREAD =
   'Work outside of a handler is no part of the simulated run. Send in the handler itself: this.send does not wait, and a reply comes to onMessage. For later work, call this.setTimer and go on in onTimer.';
@@ -31,8 +31,10 @@ const CONSTRUCTS: Readonly<Record<Language, readonly Construct[]>> = {
 const NANOSECONDS = 1_000_000;
 
 /** Names the first line of a folder's program that uses the machine's threads or timers in place of the simulator's. */
-export function machineTime(folder: string, lives: readonly Life[]): string | undefined {
-  const { language, placeOf } = searchOwnCode(folder);
+export function machineTime(
+  { language, placeOf }: OwnCode,
+  lives: readonly Life[],
+): string | undefined {
   for (const [code, does, advice] of CONSTRUCTS[language]) {
     const place = placeOf(code);
     if (place !== undefined) return `First change ${place}, which ${does}. ${advice}`;

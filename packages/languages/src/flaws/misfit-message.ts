@@ -7,23 +7,35 @@ import type { Life } from './life-record.ts';
 type Types = ReadonlyMap<string, Definition>;
 type Fields = Readonly<Record<string, unknown>>;
 
-/** Describes the first message that has a kind of the lab's type `Message`, but not the fields of that kind. */
+/** Describes the first message or response that has a kind of the lab's type for it, but not the fields of that kind. */
 export function misfitMessage(
   lives: readonly Life[],
   definitions: readonly Definition[],
 ): string | undefined {
   const types = new Map(definitions.map((definition) => [definition.name, definition]));
   // Only a union tells its messages by their kinds. A struct of this name may serve a single part of its lab.
-  if (types.get('Message')?.kind !== 'union') return undefined;
+  const readsMessages = types.get('Message')?.kind === 'union';
+  const readsResponses = isToldByKinds(types.get('Response'), types);
   for (const { id, events } of lives) {
     for (const effect of events.flatMap(({ answer }) => answer.effects)) {
-      if (!('message' in effect)) continue;
+      if (effect.do === 'respond' && readsResponses) {
+        const why = misfitOfNamed(effect.response, 'Response', 'response', types);
+        if (why !== undefined)
+          return `First give your responses the lab's types. ${id} responded with ${shown(effect.response)}, where ${why}.`;
+      }
+      if (!('message' in effect && readsMessages)) continue;
       const why = misfitOfNamed(effect.message, 'Message', 'message', types);
       if (why !== undefined)
         return `First give your messages the lab's types, because the tests read them. ${id} sent ${shown(effect.message)}, where ${why}.`;
     }
   }
   return undefined;
+}
+
+function isToldByKinds(type: Definition | undefined, types: Types): boolean {
+  if (type?.kind === 'union')
+    return type.members.every((member) => isToldByKinds(types.get(member), types));
+  return type?.kind === 'struct' && type.fields.some((field) => fixedValue(field) !== undefined);
 }
 
 function misfit(value: unknown, shape: Shape, path: string, types: Types): string | undefined {

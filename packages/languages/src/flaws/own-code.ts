@@ -11,24 +11,44 @@ const NO_CODE: Readonly<Record<Language, RegExp>> = {
   rust: /\/\/.*|\/\*[^]*?(?:\*\/|$)|'\\?"'|"(?:\\[^]|[^"\\])*"?/g,
 };
 
-/** The language of a folder, and a function that returns the first place that matches: `node.py:12`. */
-export function searchOwnCode(folder: string): {
-  readonly language: Language;
-  readonly placeOf: (code: RegExp) => string | undefined;
-} {
-  const { language, paths } = programIn(folder);
-  const files = ownCode(folder, language, paths);
-  const placeOf = (code: RegExp): string | undefined => {
-    for (const [path, lines] of files) {
-      const at = lines.findIndex((line) => code.test(line));
-      if (at >= 0) return `${path}:${at + 1}`;
-    }
-    return undefined;
-  };
-  return { language, placeOf };
+/** A line without its comment, and with its strings emptied. */
+export interface CodeLine {
+  /** Such as `node.py:12`. */
+  readonly place: string;
+  readonly number: number;
+  readonly code: string;
 }
 
-/** The lines of the student's files that belong to the program, without comments and strings. */
+export interface OwnCode {
+  readonly language: Language;
+  readonly lines: readonly CodeLine[];
+  /** The place of the first line that matches. */
+  readonly placeOf: (code: RegExp) => string | undefined;
+}
+
+/** Reads the program in a folder. */
+export function searchOwnCode(folder: string): OwnCode {
+  const { language, paths } = programIn(folder);
+  const lines = ownCode(folder, language, paths).flatMap(([path, codes]) =>
+    codes.map((code, at) => ({ place: `${path}:${at + 1}`, number: at + 1, code })),
+  );
+  return {
+    language,
+    lines,
+    placeOf: (pattern) => lines.find(({ code }) => pattern.test(code))?.place,
+  };
+}
+
+/** The lines below this one that are indented further: the body of its class, function or loop. */
+export function linesInside(head: CodeLine, { lines }: OwnCode): readonly CodeLine[] {
+  const below = lines.slice(lines.indexOf(head) + 1).filter(({ code }) => code.trim() !== '');
+  const end = below.findIndex((line) => indentOf(line) <= indentOf(head));
+  return end === -1 ? below : below.slice(0, end);
+}
+
+export const indentOf = ({ code }: CodeLine): number => code.search(/\S/);
+
+/** The lines of the student's files that belong to the program, without comments and with empty strings. */
 function ownCode(
   folder: string,
   language: Language,
@@ -36,8 +56,9 @@ function ownCode(
 ): (readonly [path: string, lines: readonly string[]])[] {
   const { main, library, contract } = LANGUAGES[language];
   const read = (path: string): string =>
-    readFileSync(join(folder, path), 'utf8').replace(NO_CODE[language], (text) =>
-      text.replaceAll(/[^\n]/g, ''),
+    readFileSync(join(folder, path), 'utf8').replace(
+      NO_CODE[language],
+      (text) => (/^[#/]/.test(text) ? '' : '""') + text.replaceAll(/[^\n]/g, ''),
     );
   // Go compiles a whole folder. Elsewhere, a file that the main one does not name may be a script of its own.
   const words = new Set(read(main).match(/\w+/g));
