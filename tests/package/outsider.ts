@@ -30,10 +30,10 @@ export class Outsider {
    * `npm install <what>`. The versions of packages from the registry are those of this repository, whose installation has put them
    * into npm's cache: no network is needed.
    */
-  async install(what: string): Promise<void> {
+  async install(...what: string[]): Promise<void> {
     this.pinPackages('.');
     const flags = ['--prefer-offline', '--no-audit', '--no-fund'];
-    const { exitCode, text } = await this.npm('install', what, ...flags);
+    const { exitCode, text } = await this.npm('install', ...what, ...flags);
     if (exitCode !== 0) throw new Error(text);
   }
 
@@ -80,5 +80,6 @@ function environment(): NodeJS.ProcessEnv {
   const own = Object.entries(process.env).filter(
     ([name]) => !/^npm_(config_)?local_prefix/.test(name),
   );
-  return { ...Object.fromEntries(own), NO_COLOR: '1' };
+  // The default of npm 12, also for the older npm that comes with Node.js.
+  return { ...Object.fromEntries(own), NO_COLOR: '1', npm_config_allow_git: 'none' };
 }

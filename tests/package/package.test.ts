@@ -10,13 +10,19 @@ import { ours, Outsider } from './outsider.ts';
 
 const outsider = new Outsider();
 const PACKAGE = 'node_modules/netsplit';
+const GUIDE = 'docs/guides/engineer/install.md';
 
 // For a git address, npm installs all tools of the repository, packs it, and installs the archive. That takes a minute longer.
 beforeAll(() =>
-  hasChanged('package.json', 'package-lock.json', 'packages/netsplit/build/')
-    ? outsider.install(`git+${pathToFileURL(ours()).href}`)
+  hasChanged('package.json', 'package-lock.json', 'packages/netsplit/build/', GUIDE)
+    ? outsider.install(...optionsOfTheGuide(), `git+${pathToFileURL(ours()).href}`)
     : installArchive(),
 );
+
+function optionsOfTheGuide(): string[] {
+  const guide = readFileSync(ours(GUIDE), 'utf8');
+  return /^npm install (.*)git\+/m.exec(guide)?.[1]?.match(/\S+/g) ?? [];
+}
 
 async function installArchive(): Promise<void> {
   const newcomer = new Newcomer();

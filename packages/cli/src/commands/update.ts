@@ -23,7 +23,7 @@ export function define(command: Command, context: Context, finish: Finish): void
       'after',
       `${examples(['npx netsplit update', 'brings the labs to the version that is installed'])}
 
-First install the newer version in the folder of the course: npm install <address>. Your code in labs/<lab>/src is not touched. Other files
+First install the newer version in the folder of the course: npm install --allow-git=root <address>. Your code in labs/<lab>/src is not touched. Other files
 of the course that you have changed are kept in .netsplit/backups.`,
     )
     .action(async ({ install }: { install: boolean }) => finish(await update(install, context)));
