@@ -3,7 +3,7 @@ import type { MutexOutputs, Use, Used } from '../contract.ts';
 import { LinkedNode, type MutexMessage, type Stamp } from '../given.ts';
 
 // Part C. Run `npx netsplit test lamport-clocks C` after each step and read what it says. You will want
-// `compare` of part A: export it from ./process.ts, and import it here.
+// `compare` of part A: import it from ./process.ts.
 
 export class Contender extends LinkedNode<MutexMessage, Use, Used, MutexOutputs> {
   time = 0;
