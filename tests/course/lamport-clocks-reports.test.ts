@@ -318,7 +318,7 @@ test.each<readonly [id: string, says: string, edits: readonly Edit[]]>([
       ),
     ],
   ],
-  ['B5', 'counts a text before it says', [endpoint('(isDue ? number : delivered)', 'delivered')]],
+  ['B5', 'before it counted the text', [endpoint('(isDue ? number : delivered)', 'delivered')]],
   [
     'B9',
     'do not add this.now()',

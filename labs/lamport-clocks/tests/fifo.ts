@@ -9,8 +9,15 @@ import {
 } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { FifoLinks } from '../contract.ts';
+import { whyDeliveredAgain } from './causes/delivered-again.ts';
 import { arrivedInItsTurn, refusedAndCounted, whatBecameOf } from './causes/first-attempt.ts';
-import { noTimerAfterAReply, pausesTooLong, whatRetriesCarry } from './causes/retries.ts';
+import { whyNoRest } from './causes/no-rest.ts';
+import {
+  noTimerAfterAReply,
+  noTimerForANewText,
+  pausesTooLong,
+  whatRetriesCarry,
+} from './causes/retries.ts';
 
 const EQUAL_TEXTS =
   'Two requests may have the same text, and each is delivered. Only the number tells a copy from a new text. Deliver the number that is due, and no other.';
@@ -60,6 +67,11 @@ export const fifoOrder = invariant<FifoLinks>(
       const due = sent[before.length];
       if (text === due) return;
       const said = `${to} delivered '${text}' of ${from}`;
+      const reportAgain = (sentence: string): void => {
+        const why = whyDeliveredAgain(cluster, act);
+        if (why === undefined) report(sentence);
+        else report(`${sentence}. ${why.sentence}`, act, why.advice);
+      };
       if (!sent.includes(text)) {
         const other = cluster.nodes.find((node) => asked(cluster, node, to).includes(text));
         const receiver = cluster.nodes.find((node) => asked(cluster, from, node).includes(text));
@@ -75,9 +87,9 @@ export const fifoOrder = invariant<FifoLinks>(
           ITS_OWN_TEXT,
         );
       } else if (due === undefined) {
-        report(`${said} once more: all of its texts were delivered before`);
+        reportAgain(`${said} once more: all of its texts were delivered before`);
       } else if (!sent.includes(text, before.length)) {
-        report(`${said} once more; '${due}' was due`);
+        reportAgain(`${said} once more; '${due}' was due`);
       } else if (before.includes(due)) {
         report(
           `${said}, and '${due}' was due: ${from} was asked to send '${due}' more than once`,
@@ -170,7 +182,8 @@ export function whyUndelivered(cluster: Cluster<FifoLinks>): StallCause<FifoLink
       whatBecameOf(cluster, requested, dueSince, hasStopped) ??
       whatRetriesCarry(cluster, requested, requests, dueSince) ??
       pausesTooLong(cluster, requested) ??
-      noTimerAfterAReply(cluster, requested);
+      noTimerAfterAReply(cluster, requested) ??
+      (previous && noTimerForANewText(cluster, requested));
     const advice = fate?.advice ?? (hasStopped ? whenStopped : COMPARE_THE_NUMBERS);
     return {
       sentence: fate === undefined ? sentence : `${missing}. ${fate.sentence}`,
@@ -229,10 +242,7 @@ const STOP_WHEN_CONFIRMED =
   'Acknowledge every text that comes, a copy too, and never an acknowledgement. Forget a text when it is confirmed, and send nothing when no text is left. If an acknowledgement says how far the receiver has come, it confirms all earlier texts too.';
 
 /** Expects that endpoints stop sending once all texts are confirmed. */
-export async function expectRest(
-  cluster: Cluster<FifoLinks>,
-  advice = STOP_WHEN_CONFIRMED,
-): Promise<void> {
+export async function expectRest(cluster: Cluster<FifoLinks>, advice?: string): Promise<void> {
   const beganMs = cluster.nowMs;
   await cluster.runFor(LONG_ENOUGH_MS);
   // A sender may double its pause after each attempt, so a late attempt may still be its last.
@@ -247,11 +257,13 @@ export async function expectRest(
     );
     const late = sent.find(({ event }) => timers.has(event)) ?? sent[0];
     if (late === undefined) return;
+    if (watchMs < LONGEST_WATCH_MS) continue;
+    const why = advice === undefined ? whyNoRest(cluster, late, late.to) : undefined;
     cluster.expect(
-      watchMs < LONGEST_WATCH_MS,
-      `all texts were delivered ${Math.round(restMs - beganMs)} ms ago, and ${late.node} still sends messages to ${late.to}`,
+      false,
+      `all texts were delivered ${Math.round(restMs - beganMs)} ms ago, and ${late.node} still sends messages to ${late.to}${why === undefined ? '' : `. ${why.sentence}`}`,
       late,
-      advice,
+      advice ?? why?.advice ?? STOP_WHEN_CONFIRMED,
     );
   }
 }

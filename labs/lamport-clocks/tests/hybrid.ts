@@ -6,6 +6,7 @@ import type { HybridClocks } from '../contract.ts';
 import type { HybridTime } from '../given.ts';
 import { blameMissingEvent } from './causes/missing-event.ts';
 import { withOwnMessage } from './causes/own-message.ts';
+import { counterOfAReceipt } from './causes/wrong-counter.ts';
 
 export type HybridStamped = OutputAct<HybridClocks, 'stamped'>;
 
@@ -33,7 +34,7 @@ export function expectHybridTimes(cluster: Cluster<HybridClocks>): void {
     const past = stamped.filter((other) => cluster.happenedBefore(other.event, event.event));
     const notEarlier = past.find((other) => compareTimes(other.data, event.data) >= 0);
     if (notEarlier !== undefined) {
-      const rule = notEarlier.data.l === l ? ruleOfC(event) : ruleOfL(event);
+      const rule = notEarlier.data.l === l ? ruleOfC(cluster, event) : ruleOfL(event);
       cluster.expect(
         false,
         `${stampText(notEarlier)} happened before ${stampText(event)}, and its time is not smaller`,
@@ -60,7 +61,7 @@ export function expectHybridTimes(cluster: Cluster<HybridClocks>): void {
       c <= alike,
       `${stampText(event)} has c = ${c}, and ${alike === 0 ? 'no event in its past has' : `only ${alike} of the events in its past ${alike === 1 ? 'has' : 'have'}`} this l: c counts those for which l stood still`,
       event,
-      ruleOfC(event),
+      ruleOfC(cluster, event),
     );
     expectItsTimeIsSent(cluster, event);
   }
@@ -103,7 +104,7 @@ export function expectHybridStamps(
     `the events of ${node} were given the times ${stamped.map(({ data }) => text(data)).join(' ') || 'none'}, ` +
       `and by the algorithm they have ${times.map(text).join(' ')}: ${because}`,
     stamped[wrong],
-    adviceFor(stamped[wrong], times[wrong]),
+    adviceFor(cluster, stamped[wrong], times[wrong]),
   );
 }
 
@@ -127,9 +128,13 @@ export function expectReadings(
 }
 
 /** The rule for the half of a time that is wrong. Undefined if an event is missing, or one too many. */
-function adviceFor(told?: HybridStamped, right?: HybridTime): string | undefined {
+function adviceFor(
+  cluster: Cluster<HybridClocks>,
+  told?: HybridStamped,
+  right?: HybridTime,
+): string | undefined {
   if (told === undefined || right === undefined) return undefined;
-  return told.data.l === right.l ? ruleOfC(told) : ruleOfL(told);
+  return told.data.l === right.l ? ruleOfC(cluster, told) : ruleOfL(told);
 }
 
 function ruleOfL({ data }: HybridStamped): string {
@@ -138,9 +143,11 @@ function ruleOfL({ data }: HybridStamped): string {
     : 'At an act or a sending, l is the greater of two: l of the event before, and Math.floor(this.now()). It never ticks. If your code does that, check that the event before stored its l in the clock, also if it was a receipt.';
 }
 
-function ruleOfC({ data }: HybridStamped): string {
+function ruleOfC(cluster: Cluster<HybridClocks>, stamped: HybridStamped): string {
+  const { data } = stamped;
   if (data.l < 0) return 'The clock begins at (0, 0) and never goes back, so l is never below 0.';
   return data.event === 'receive'
-    ? 'Compare the new l with l of the event before and l of the message: so save the old l before you overwrite it. If it equals both, c is the greater of their counters plus 1. If it equals one, c is that counter plus 1. Only if the wall is greater than both is c 0.'
+    ? (counterOfAReceipt(cluster, stamped) ??
+        'Compare the new l with l of the event before and l of the message: so save the old l before you overwrite it. If it equals both, c is the greater of their counters plus 1. If it equals one, c is that counter plus 1. Only if the wall is greater than both is c 0.')
     : 'If l stays as it was, c grows by 1, also if the wall shows exactly l. Only if the wall makes l greater is c 0. If your code does that, check that the event before stored its c in the clock, also if it was a receipt.';
 }

@@ -4,6 +4,7 @@ import { invariant } from '@netsplit/harness';
 import type { Act, Cluster, OutputAct, RequestedAct } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Mutex } from '../contract.ts';
+import { whyEnteredAgain } from './causes/entered-again.ts';
 import { ignoredReceipt } from './causes/ignored-receipt.ts';
 import { keepsAcknowledgements, permissionGiven } from './causes/kept-acknowledgements.ts';
 import { whyLeftEarly } from './causes/left-early.ts';
@@ -11,6 +12,7 @@ import { orderOverLinks } from './link-order.ts';
 import { longWait, ORDER_OF_THE_QUEUE, passedOver } from './causes/passed-over.ts';
 import { handedOver, transmitted, type Carried } from './causes/payloads.ts';
 import { sentWithTwoTimes } from './causes/two-times.ts';
+import { notHeard } from './causes/unheard-peer.ts';
 
 /** Requirement (I): a process that has the resource must release it before another process can get it. */
 export const atMostOneInside = invariant<Mutex>(
@@ -21,10 +23,11 @@ export const atMostOneInside = invariant<Mutex>(
       if (act.kind !== 'output') return;
       if (act.output === 'entered') {
         if (inside?.node === act.node) {
+          const why = whyEnteredAgain(cluster, act);
           report(
-            `${act.node} entered again, and has not left since it entered at #${inside.event}`,
+            `${act.node} entered again, and has not left since it entered at #${inside.event}${why.sentence}`,
             act,
-            "Rule 5 still holds while you are inside, so each message would let you in again. Remember that you are inside, and enter only if you are not. Say output('left', { time }) before you enter for the next request.",
+            why.advice,
           );
         } else if (inside !== undefined) {
           const early = enteredTooEarly(cluster, inside, act);
@@ -94,22 +97,6 @@ function enteredTooEarly(
       longWait(acts, later, earlier.node) +
       (earlier.data.time === later.data.time ? BREAK_THE_TIE : '') +
       ORDER_OF_THE_QUEUE,
-  };
-}
-
-/** Says that a process entered although it had heard nothing later than its request from `other`. */
-function notHeard(
-  acts: readonly Act<Mutex>[],
-  entry: Entry,
-  other: NodeId,
-): { readonly entry: Entry; readonly why: string } {
-  const heard = latestTimeHeard(acts, entry, other);
-  const latest = heard === undefined ? 'nothing yet' : `nothing later than time ${heard}`;
-  return {
-    entry,
-    why:
-      `It was ${entry.node} that entered too early, at #${entry.event}: its request has the time ${entry.data.time}, ` +
-      `and it had heard ${latest} from ${other}`,
   };
 }
 

@@ -15,6 +15,7 @@ import { withFinding } from './causes/finding.ts';
 import { whatLetsItIn } from './causes/further-requests.ts';
 import { failedAsItLeft } from './causes/handler-errors.ts';
 import { USE_THE_LINKS } from './causes/link-misuse.ts';
+import { whyNeverEntered } from './causes/never-entered.ts';
 import { requestsOf, whoEntered } from './mutual-exclusion.ts';
 import { whyNotServed } from './causes/not-served.ts';
 import {
@@ -43,11 +44,19 @@ const oneHearsFromAll = labTest<Mutex>({
     'in onDelivery, acknowledge a request. Rule 5: when every other process has sent something later than ' +
     `your request, say output('entered', { time }). ${USE_THE_LINKS}`,
   run: async (subject) => {
-    const cluster = contenders(subject, {
+    const spec: Spec = {
       // Among three processes, a majority of the others would be all of them.
       nodes: { ...THREE, p4: 'contender' },
       faults: [{ kind: 'partition', atMs: 0, groups: [['p1', 'p2', 'p4'], ['p3']], forMs: 300 }],
-    });
+    };
+    const lonely: Spec = { nodes: { p1: 'contender' } };
+    const trialOf = (one: Spec) => (): Cluster<Mutex> => {
+      const trial = subject.cluster({ nodes: THREE, network: CALM, ...one });
+      trial.request('p1', { kind: 'use', forMs: 20 });
+      return trial;
+    };
+    const finding = await whyNeverEntered(trialOf(spec), 1290, trialOf(lonely));
+    const cluster = contenders(subject, spec);
     const use = cluster.request('p1', { kind: 'use', forMs: 20 });
     await cluster.runFor(290);
     cluster.expect(
@@ -59,9 +68,9 @@ const oneHearsFromAll = labTest<Mutex>({
     await cluster.runUntil(() => use.answered, {
       withinMs: 1000,
       what: 'p1 enters, leaves and answers, once it can hear from p3',
-      cause: () => whyNotServed(cluster),
+      cause: () => withFinding(whyNotServed(cluster), finding),
     });
-    const alone = contenders(subject, { nodes: { p1: 'contender' } });
+    const alone = contenders(subject, lonely);
     alone.request('p1', { kind: 'use', forMs: 20 });
     await alone.runFor(100);
     alone.expect(

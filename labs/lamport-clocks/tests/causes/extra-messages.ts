@@ -3,6 +3,8 @@
 import type { Act, Cluster, StallCause } from '@netsplit/harness';
 import type { FifoLinks } from '../../contract.ts';
 import { ROUND_TRIP_MS } from '../../given.ts';
+import { withFinding } from './finding.ts';
+import { repliesToTheLastText } from './last-reply.ts';
 import { copyOutsideTheTimer } from './needless-copy.ts';
 
 type Cause = StallCause<FifoLinks> | undefined;
@@ -50,9 +52,12 @@ function whySentAgain(cluster: Cluster<FifoLinks>, at: Act<FifoLinks>): Cause {
   const sentence = `p1 sent texts again at ${atMs} ms, though it had got an acknowledgement at ${heard.atMs} ms (#${heard.event})`;
   const last = cluster.outputs('delivered').at(-1);
   if (last === undefined || heard.sentBy < last.event) return { sentence, at, advice: BEGIN_AGAIN };
-  return {
-    sentence: `${sentence}. p2 sent that when all texts had arrived`,
-    at,
-    advice: LAST_TEXT_STAYS,
-  };
+  return withFinding(
+    {
+      sentence: `${sentence}. p2 sent that when all texts had arrived`,
+      at,
+      advice: LAST_TEXT_STAYS,
+    },
+    repliesToTheLastText(cluster),
+  );
 }

@@ -14,6 +14,8 @@ const COUNT_DELIVERIES =
   'The receiver seems to have counted a text that it did not deliver. Change its count only when you deliver: a text that comes early leaves the count as it is, and so does a copy. If your code does that, compare the numbers in the two messages: each text of a link needs a number of its own.';
 const EARLY_AND_FORGOTTEN =
   'If the receiver keeps texts that come early: after each delivery, look for the next number among them, in a loop, and keep those behind the next gap. As texts, 10 sorts before 2. If it throws them away, it must not confirm them, and the sender has to keep each text until its own number is confirmed.';
+const KEEP_A_TIMER =
+  'If the sender still has the text, it needs a timer: cancel the timer only when no text is left, and set it again for the rest.';
 const CONFIRMED_EARLY =
   'A sender forgets a text that is confirmed, so a receiver must not confirm an early text that it throws away. If your receiver keeps early texts: after each delivery, look for the next number among them, in a loop, and keep those behind the next gap. As texts, 10 sorts before 2.';
 const NEVER_CONFIRMED =
@@ -59,7 +61,13 @@ export function whatBecameOf(
       };
     }
     const confirmed = replyWithItsNumber(cluster, arrival);
-    if (confirmed === undefined) return { sentence, at: arrival, advice: EARLY_AND_FORGOTTEN };
+    if (confirmed === undefined) {
+      const hasFired = cluster.acts.some(
+        (act) => act.kind === 'timer' && act.node === from && act.event > dueSince,
+      );
+      const advice = hasFired ? EARLY_AND_FORGOTTEN : `${EARLY_AND_FORGOTTEN} ${KEEP_A_TIMER}`;
+      return { sentence, at: arrival, advice };
+    }
     return {
       sentence: `${sentence}. ${to} replied with the number of that text, and ${from} got that reply at #${confirmed.event}`,
       at: arrival,
@@ -104,7 +112,8 @@ function replyWithItsNumber(
   )[0];
 }
 
-function numbersIn(message: unknown): number[] {
+/** The numbers in the fields of a message. */
+export function numbersIn(message: unknown): number[] {
   return Object.values(message ?? {}).filter((value) => typeof value === 'number');
 }
 

@@ -7,6 +7,8 @@ import { wrongVector } from './not-delivered.ts';
 /** Part C: finds that a process failed in the timer that ends the stay of its last user. */
 export const failedAsItLeft: StopExplainer<Mutex> = (cluster, violation) => {
   if (violation.kind !== 'code' || violation.handler !== 'onAlarm') return undefined;
+  // The simulator's own sentence says all about an answer that it refuses.
+  if (violation.sentence.includes('respond(')) return undefined;
   const at = cluster.outputs('entered')[cluster.outputs('left').length];
   if (at === undefined || at.node !== violation.node) return undefined;
   const { node } = at;

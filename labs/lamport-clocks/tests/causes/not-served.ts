@@ -11,10 +11,14 @@ import { handedOver, transmitted, type Carried } from './payloads.ts';
 import { linkStopped } from './stopped-link.ts';
 import { timeWentBack } from './went-back.ts';
 
-/** `mayEnter` is the request that waits although the messages let it in. */
-type Cause =
-  | (StallCause<Mutex> & { readonly mayEnter?: { readonly node: NodeId; readonly time: number } })
-  | undefined;
+interface NotServed extends StallCause<Mutex> {
+  /** The request that waits although the messages let it in, after somebody has left. */
+  readonly mayEnter?: { readonly node: NodeId; readonly time: number };
+  /** The messages let a request in, and nobody has entered so far. */
+  readonly isFirstTurn?: true;
+}
+
+type Cause = NotServed | undefined;
 
 const LEAVE =
   "Rule 3: set a timer when you enter. It fires in onAlarm: there say output('left', { time }), tell the others, and answer the user.";
@@ -155,6 +159,7 @@ function notEntered(cluster: Cluster<Mutex>): Cause {
     return {
       sentence: `${mayEnter}. Nobody has entered so far`,
       at,
+      isFirstTurn: true,
       advice:
         'The messages allow an entry, so try your rule 5 on the fields of that process. (i) Its own request has to be in its queue, with its user, until it leaves: an acknowledgement takes nothing out. All processes order equal times alike. (ii) It has to note the time of each message, and compare that of each of this.peers, not its own, with the time of the request. Look at rule 5 after every message.',
     };

@@ -16,6 +16,8 @@ const LEFT_OUT =
   'Look for this text in the fields of the sender. If it is there, onTimer leaves it out: the oldest text that waits has to be sent again. If it is gone, a new text has replaced it, or an acknowledgement has taken it out. Both ends have to mean the same by the number in an acknowledgement: the last text delivered, or the next one due.';
 const NEVER_CONFIRMED =
   'The sender does not learn that this text has arrived, so it never comes to the next one. The receiver has to acknowledge every copy, however old it is. The sender then takes out all texts that the acknowledgement confirms.';
+const START_AGAIN =
+  'A timer that has stopped has to start again with the next text. If you start it when no other text waits, check that an acknowledgement has taken the earlier texts out. If a field tells you whether the timer runs, set it back wherever the timer ends: when you cancel it, and when it fires and you do not set it again.';
 const IGNORED =
   'Compare the number in that retry with the one that the receiver waits for. A retry carries the number that its text had the first time, and each link has its own row of numbers. If the two are equal, look at the receiver: it has to deliver the text that is due, also if it has seen that number before. As texts, 10 sorts before 2.';
 
@@ -145,7 +147,24 @@ export function noTimerAfterARest(cluster: Cluster<FifoLinks>): StallCause<FifoL
   return {
     sentence: `${at.node} was given that text at #${at.event}. The link was idle before. Since then no timer of ${at.node} has fired, and none is set`,
     at,
-    advice:
-      'A timer that has stopped has to start again with the next text. If you start it when no other text waits, check that an acknowledgement has taken the earlier texts out. If a field tells you whether the timer runs, set it back wherever the timer ends: when you cancel it, and when it fires and you do not set it again.',
+    advice: START_AGAIN,
+  };
+}
+
+/** Finds that the sender has had no message and no timer since its only attempt with a text. For a link that was used before. */
+export function noTimerForANewText(
+  cluster: Cluster<FifoLinks>,
+  at: RequestedAct<FifoLinks>,
+): StallCause<FifoLinks> | undefined {
+  const later = [...cluster.acts.filter(({ event }) => event > at.event), ...cluster.pending()];
+  if (
+    later.some(({ kind, node }) => node === at.node && (kind === 'timer' || kind === 'delivered'))
+  ) {
+    return undefined;
+  }
+  return {
+    sentence: `${at.node} was given that text at #${at.event}. Since then no timer of ${at.node} has fired, and none is set`,
+    at,
+    advice: START_AGAIN,
   };
 }

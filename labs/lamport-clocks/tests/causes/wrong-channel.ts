@@ -3,7 +3,7 @@
 import type { Cluster, OutputAct } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Bank } from '../../contract.ts';
-import { handedOver } from './payloads.ts';
+import { handedOver, transmitted } from './payloads.ts';
 
 type Channel = OutputAct<Bank, 'channel'>;
 
@@ -35,10 +35,12 @@ export function whyWrongChannel(
     (inAnotherOrder(channel, was) ??
       mergedAmounts(channel, was) ??
       ofAnotherChannel(cluster, channel, was) ??
+      ownPayment(cluster, channel) ??
       neverReceived(cluster, channel, was) ??
       outsideItsTime(cluster, channel, was) ??
       addedTwice(cluster, channel, was) ??
       inAnotherSnapshot(cluster, channel, was) ??
+      replacedList(cluster, channel, was) ??
       afterAnotherMarker(cluster, channel, was) ??
       besideAnotherSnapshot(cluster, channel, was));
   return why ?? { sentence: '', advice: IN_GENERAL };
@@ -88,6 +90,27 @@ function ofAnotherChannel(
   };
 }
 
+/** Finds a recorded amount that the branch has paid, and never received. */
+function ownPayment(cluster: Cluster<Bank>, channel: Channel): Why | undefined {
+  const { node, event, data } = channel;
+  const came = receiptsOn(cluster, channel).map((receipt) => receipt.data.amount);
+  const paid = cluster
+    .outputs('paid')
+    .find(
+      (act) =>
+        act.node === node &&
+        act.event < event &&
+        data.amounts.includes(act.data.amount) &&
+        !came.includes(act.data.amount),
+    );
+  if (paid === undefined) return undefined;
+  return {
+    sentence: `. ${node} paid ${paid.data.amount} itself, at #${paid.event}`,
+    advice:
+      'A branch records only the channels that lead to it, so money that it pays is in none of its lists. Add an amount to a list only in onDelivery, when it comes in.',
+  };
+}
+
 /** Finds a recorded amount that no payment to the branch had. */
 function neverReceived(
   cluster: Cluster<Bank>,
@@ -123,6 +146,16 @@ function outsideItsTime(
   if (receipt === undefined || record === undefined) return undefined;
   const got = `. ${node} got ${receipt.data.amount} at #${receipt.event}`;
   if (receipt.event < record.event) {
+    const began = transmitted(cluster.acts, node, data.from).find(
+      ({ payload }) => payload.kind === 'marker' && payload.snapshot === data.snapshot,
+    )?.act;
+    if (began !== undefined && began.event < receipt.event) {
+      return {
+        sentence: `${got}. It had sent its marker at #${began.event}, and said 'recorded' only at #${record.event}`,
+        advice:
+          "Say output('recorded', { snapshot, balance }) in the event in which you send the markers, with the balance of that moment. Do not wait for the other markers: that output tells the test where the cut is.",
+      };
+    }
     return {
       sentence: `${got}, before it recorded itself for this snapshot at #${record.event}`,
       advice: `That money is in the recorded balance. Each snapshot begins with empty lists of its own. If yours does, see which list you output at a marker: ${BY_BOTH}`,
@@ -213,6 +246,35 @@ function addedTwice(
     sentence: `. The list has ${receipt.data.amount} more often than it came in. ${node} got it at #${receipt.event}, when it had recorded itself for ${known.length} snapshots`,
     advice:
       'The snapshots seem to share one list, so that each of them adds the amount to it. Make a new array for each channel of each snapshot: a copy of a Map or of an object still has the same arrays in it.',
+  };
+}
+
+/** Finds a list that has the last amounts of its channel, and lacks those before them. */
+function replacedList(
+  cluster: Cluster<Bank>,
+  channel: Channel,
+  was: readonly number[],
+): Why | undefined {
+  const { node, data } = channel;
+  const count = data.amounts.length;
+  if (count === 0 || count >= was.length) return undefined;
+  const told = data.amounts.join();
+  if (was.slice(-count).join() !== told || was.slice(0, count).join() === told) return undefined;
+  const [lost, kept] = receiptsOn(cluster, channel).slice(-count - 1);
+  if (lost === undefined || kept === undefined) return undefined;
+  const sentence = `. The list lacks the ${lost.data.amount} of #${lost.event}, and has the ${kept.data.amount} of #${kept.event}, which came after it`;
+  const between = [
+    ...markersAt(cluster, node),
+    ...cluster.outputs('recorded').filter((act) => act.node === node),
+  ].find(({ event }) => event > lost.event && event < kept.event);
+  const append =
+    'Make each list once, when you record yourself, and add each amount at its end, however many there are. A new amount must not replace the list or an entry of it.';
+  return {
+    sentence,
+    advice:
+      between === undefined
+        ? append
+        : `${append} If your code does that, see what #${between.event} did to this list: a marker or a new snapshot leaves the other lists alone.`,
   };
 }
 

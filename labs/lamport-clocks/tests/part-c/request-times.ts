@@ -7,6 +7,8 @@ import { transmitted } from '../causes/payloads.ts';
 
 const ONE_TIME =
   "A request has one time: in your queue, in the message to the others, and in output('entered', { time }). Store it when you make the request, because the clock moves on afterwards.";
+const KEEP_SORTED =
+  "Keep the queue sorted, also when you put in a request of your own, and enter for its first. Say output('entered', { time }) with the time of that request: not that of your latest, nor that of the clock.";
 const IN_TURN =
   'A process serves its own requests in their order. When you leave, take only the one that was granted out of the queue.';
 
@@ -30,9 +32,13 @@ export const entersForItsRequest = invariant<Mutex>(
         data.time > first.payload.time && String(data.time) < String(first.payload.time);
       const ofAnother = isInTextOrder
         ? `See whether your queue compares times as numbers: as texts, ${data.time} comes before ${first.payload.time}. ${IN_TURN}`
-        : `${ONE_TIME} ${IN_TURN}`;
+        : `${data.time > first.payload.time ? KEEP_SORTED : ONE_TIME} ${IN_TURN}`;
+      const later =
+        isOfAnother && data.time > first.payload.time
+          ? `. A later request of ${node} has the time ${data.time}`
+          : '';
       report(
-        `${node} says that it entered for a request of time ${data.time}. It sent its earliest waiting request at #${first.act.event}, with the time ${first.payload.time}`,
+        `${node} says that it entered for a request of time ${data.time}. It sent its earliest waiting request at #${first.act.event}, with the time ${first.payload.time}${later}`,
         act,
         isOfAnother ? ofAnother : undefined,
       );
