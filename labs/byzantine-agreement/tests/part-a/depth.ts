@@ -30,6 +30,15 @@ const falsePaths = battleTest('general-oral', {
         says(['g1'], to, 'attack', 20),
       ]),
     },
+    // g4 begins a path of its own, before and after the commander’s order.
+    ...[0, 40].map((atMs): Battle => ({
+      generals: 4,
+      traitors: ['g1', 'g4'],
+      moves: ['g2', 'g3'].flatMap((to) => [
+        says(['g4'], to, 'retreat', atMs),
+        says(['g1'], to, 'attack', 20),
+      ]),
+    })),
     // The commander has no use for a message, and must not throw.
     {
       generals: 4,
@@ -68,6 +77,20 @@ const falsePaths = battleTest('general-oral', {
   ],
   check: (cluster) => expectAllObey(cluster, 'attack', 'the commander ordered attack'),
 });
+
+/** The battle before those with the path [g4] has passed, so that path is the cause. */
+const foreignStart: Explainer<Generals> = (cluster) => {
+  const [at] = cluster.delivered(
+    ({ message }) => message.kind === 'oral' && message.path.join() === 'g4',
+  );
+  return (
+    at && {
+      sentence: `${at.node} also got retreat with the path [g4], which OM(1) does not have`,
+      advice:
+        'Every path of the algorithm begins with the commander. Check the first name, or keep it in your key: [g4] is not [g1].',
+    }
+  );
+};
 
 /** The decision hangs on the order that g2 counts for the path g1, g7. */
 const BALANCED = [
@@ -136,7 +159,7 @@ const nameOfG10: Explainer<Generals> = (cluster) => {
 };
 
 export const partADepth: readonly LabTest[] = [
-  falsePaths,
+  explainedTest(falsePaths, foreignStart),
   lateRelays,
   explainedTest(tenGenerals, nameOfG10),
 ];

@@ -49,6 +49,25 @@ function inbox({ liars, lie, isSilent = false }: Pick<Run, 'liars' | 'isSilent'>
   return passOn([COMMANDER], 'attack');
 }
 
+/**
+ * The commander is loyal, and three liars leave out only {@link TESTED}. The last name of a path then decides its order,
+ * so a key that confuses paths does no harm, and a failure is one of the majorities.
+ */
+async function expectNarrowMajorities(subject: Subject<Generals>): Promise<void> {
+  const liars = ['g7', 'g8', 'g9'];
+  const lie: Lie = (_path, to) => (to === TESTED ? 'retreat' : 'attack');
+  const advice =
+    'Make A1 to A11 pass first. Then look at your deepest majority. A path such as [g1, g3, g4] has attack with only 4 of its 7 votes here: your own order for it, and one vote for each of the 6 other lieutenants that are not on it.';
+  const battle = { ...ARMY, moves: inbox({ liars, lie, isSilent: true }) };
+  const cluster = await fight(subject, 'general-oral', battle, armyRules(advice));
+  expectAllObey(
+    cluster,
+    'attack',
+    `g1 ordered attack, and only ${liars.join(', ')} withheld orders`,
+    advice,
+  );
+}
+
 /** Close decisions, which change if two paths share one entry. */
 const RUNS: readonly Run[] = [
   { liars: ['g1', 'g5', 'g7'], seed: 45, due: 'retreat' },
@@ -59,7 +78,7 @@ const RUNS: readonly Run[] = [
     due: 'attack',
     isSilent: true,
     advice:
-      'Work out the value of each path on its own: [g1, g3, g4] and [g1, g4, g3] have different majorities. A path whose order is missing has a majority too, however long it is.',
+      'Keep the order and work out the value of each path on its own: [g1, g3, g4, g5] and [g1, g4, g3, g5] have the same names, and need two keys. A path whose order is missing has a majority too, however long it is.',
   },
 ];
 
@@ -84,7 +103,10 @@ const WHOLE_NAMES =
 
 /** Messages that would be that vote, if they counted. */
 const FALSE_VOTES: readonly (readonly [readonly Move[], advice: string])[] = [
-  [[], 'Make A1 to A11 pass first. A tie gives DEFAULT_ORDER on every level.'],
+  [
+    [],
+    'One vote too many for attack changes this decision. A missing order is a vote for DEFAULT_ORDER, also on a path of four names. A tie gives DEFAULT_ORDER on every level.',
+  ],
   [
     [claims('g10', [...LIARS, 'g6'], 300)],
     'Compare the last name of every path with `from`, also in the last round.',
@@ -168,6 +190,7 @@ export const longPaths: LabTest = labTest<Generals>({
   reading: ORAL,
   guide,
   run: async (subject) => {
+    await expectNarrowMajorities(subject);
     for (const run of RUNS) {
       const { liars, due, advice } = run;
       const battle = { ...ARMY, moves: inbox({ ...run, lie: drawnLies(run.seed) }) };
