@@ -5,7 +5,16 @@ import type { Pbft } from '../../contract.ts';
 import { digestOf, VIEW_TIMEOUT_MS } from '../../given.ts';
 import { VIEW_CHANGES } from '../readings.ts';
 import { Solo } from '../replicas.ts';
-import { A, B, certificate, phases, prepares, proposal, viewChange } from '../script.ts';
+import {
+  A,
+  B,
+  certificate,
+  checkpoints,
+  phases,
+  prepares,
+  proposal,
+  viewChange,
+} from '../script.ts';
 
 const FIRST = proposal(1, A);
 
@@ -59,6 +68,30 @@ async function givesUpItsOwnView(subject: Subject<Pbft>): Promise<void> {
   );
 }
 
+async function takesProofOfMinS(subject: Subject<Pbft>): Promise<void> {
+  const primary = await new Solo(subject, 's3').gets(
+    viewChange('s1', 2, [], checkpoints(4, 's1', 's2', 's4')),
+    viewChange('s2', 2),
+    viewChange('s1', 3),
+    viewChange('s2', 3),
+  );
+  primary.expectSent(
+    { kind: 'new-view', view: 2 },
+    's1 and s2 ask for that view',
+    'First make D5 pass.',
+  );
+  primary.expectSent(
+    { kind: 'view-change', view: 3 },
+    's1 and s2 ask for that view. It is the primary of view 2',
+    'First make D9 pass. The primary joins f + 1 others like any replica.',
+  );
+  primary.expectSent(
+    { kind: 'view-change', view: 3, sequence: 4 },
+    'it has begun view 2 as the primary, with min-s 4',
+    'The new primary makes min-s stable like a backup, and keeps its proof for the next view-change.',
+  );
+}
+
 export const primaryDuties = labTest<Pbft>({
   id: 'D47',
   title: 'a primary joins a view change, times it and votes for all of O like a backup',
@@ -69,5 +102,6 @@ export const primaryDuties = labTest<Pbft>({
     await votesForExecutedNumber(subject);
     await proposesBeatenRequest(subject);
     await givesUpItsOwnView(subject);
+    await takesProofOfMinS(subject);
   },
 });
