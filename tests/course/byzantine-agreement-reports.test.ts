@@ -270,7 +270,7 @@ const MISTAKES: readonly [name: string, id: string, Edit, sentence: string, advi
     'D6',
     ['proofs.ts', 'new Set(signers).size', 'signers.length'],
     'a second one of',
-    'check every view-change',
+    'Count the different signers',
   ],
   [
     'early pre-prepares go before O',
@@ -581,7 +581,7 @@ const MISTAKES: readonly [name: string, id: string, Edit, sentence: string, advi
       'this.accepted.clear();',
       'this.accepted.clear(); for (const [by, one] of this.viewChanges) if (one.view > view) this.viewChanges.delete(by);',
     ],
-    'still waits for the new-view',
+    'has not asked for view 2',
     'Keep the view-changes for later views',
   ],
   [
@@ -744,14 +744,14 @@ const MISTAKES: readonly [name: string, id: string, Edit, sentence: string, advi
       'matches(one, prePrepare)',
       'matches({ ...one, view: prePrepare.view }, prePrepare)',
     ],
-    'had to ignore the view-change of s4',
+    'had to leave out the view-change of s4',
     'each with the view, the sequence and the digest',
   ],
   [
     'the proof of an earlier checkpoint counts for a later one',
     'D5',
     ['proofs.ts', 'one.sequence === sequence))', 'one.sequence <= sequence))'],
-    'had to ignore the view-change of s4',
+    'had to leave out the view-change of s4',
     'the `sequence` of the view-change',
   ],
   [

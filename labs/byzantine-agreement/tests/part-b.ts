@@ -168,7 +168,7 @@ const lastMoment = battleTest('general-signed', {
   title: 'an order that comes at the last moment reaches all loyal lieutenants or none',
   reading: TIME_OUTS,
   guide:
-    'Accept a message with k signatures only until round k ends. Pass it on if k is at most m, and decide after round m + 1.',
+    'Accept a message with k signatures from time 0 until round k ends: before its round too, and never after it. Pass it on if k is at most m, and decide after round m + 1.',
   battles: [85, 95, 185, 195, 285, 295, 385].flatMap((atMs): Battle[] => [
     onlyToG2(atMs, written('attack')),
     onlyToG2(atMs, countersigned(written('attack'), 'g4')),

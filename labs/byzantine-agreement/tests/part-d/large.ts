@@ -1,7 +1,8 @@
 // Large numbers, distant views, and lists with several members. s3 is the replica under test.
 
-import { type LabTest, labTest } from '@netsplit/harness';
+import { explainedTest, type LabTest, labTest } from '@netsplit/harness';
 import type { Pbft } from '../../contract.ts';
+import { falseNewView } from '../causes/false-new-view.ts';
 import { CHECKPOINTS, VIEW_CHANGES } from '../readings.ts';
 import { Solo } from '../replicas.ts';
 import {
@@ -118,4 +119,4 @@ const wholeLists = labTest<Pbft>({
   },
 });
 
-export const partDLarge: readonly LabTest[] = [farAhead, wholeLists];
+export const partDLarge: readonly LabTest[] = [farAhead, explainedTest(wholeLists, falseNewView)];

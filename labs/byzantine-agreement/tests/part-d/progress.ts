@@ -116,9 +116,9 @@ const joining = labTest<Pbft>({
     await backup.cluster.runFor(4 * VIEW_TIMEOUT_MS);
     backup.cluster.expect(
       backup.sent({ kind: 'view-change', view: 2 }) !== undefined,
-      's3 still waits for the new-view of view 1 after twice its timeout, although s2 and s3 ask for that view and s4 for a later one',
+      's3 has not asked for view 2 after twice its timeout, although s2 and s3 ask for view 1 and s4 for a later one',
       backup.sent({ kind: 'view-change' }),
-      'Start the timer when 2f + 1 replicas, you included, ask for your new view or a later one. Keep the view-changes for later views when you leave a view. If the timer fires, ask for the next view. If you repeat your view-change, do not start the timer again.',
+      'Start the timer when 2f + 1 replicas, you included, ask for your new view or a later one. Keep the view-changes for later views when you leave a view. If the timer fires, ask for the next view. If you repeat your view-change, do not start the timer again. If s3 has asked for view 7, it has counted two view-changes of s4 as two replicas.',
     );
 
     const changing = await new Solo(subject, 's3').gets(

@@ -318,6 +318,6 @@ const acrossViews = labTest<Pbft>({
 export const partDViews: readonly LabTest[] = [
   leavingAView,
   explainedTest(newPrimary, falseNewView),
-  distrustfulBackup,
-  explainedTest(acrossViews, olderCertificate),
+  explainedTest(distrustfulBackup, falseNewView),
+  explainedTest(acrossViews, olderCertificate, falseNewView),
 ];

@@ -4,13 +4,14 @@ import { type Act, type Cluster, invariant } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Mine, Mining } from '../../contract.ts';
 import { type Block, digestOf, GENESIS, hasProof } from '../../given.ts';
+import { invalidChain } from '../causes/invalid-chain.ts';
 import { misfit } from '../form.ts';
 
 type Objection = readonly [deed: string, advice: string];
 
 const ADVICE = {
-  valid:
-    'A block counts only if it has its proof of work, its parent counts, and the chain before it has not spent its coin. Check every block, also one that you have asked for, or that names you as its miner.',
+  complete:
+    'A block counts only when you have all its ancestors, back to GENESIS. Until then, keep it and ask for the missing block.',
   mostWork:
     "Keep every block with a proof, also before its parent comes. Compare chains by the sum of their work, and output 'adopts' for a new tip.",
   ownChain:
@@ -37,7 +38,10 @@ const placeOf = (coin: string | undefined, chain: readonly Block[]): number =>
 
 /** The blocks of one miner. */
 class Ledger {
+  readonly #miner: NodeId;
   readonly #seen = new Map<string, Block>();
+  /** The blocks that came before one of their ancestors. */
+  readonly #waited = new Set<string>();
   /** The valid chains by their last block's hash, the oldest block first. */
   readonly #chains = new Map<string, readonly Block[]>([[GENESIS, []]]);
   #tip = GENESIS;
@@ -46,6 +50,10 @@ class Ledger {
   #hasBestWaited = false;
   /** The block of the latest event let a waiting block be checked, which was invalid. */
   #hasRefusedWaiting = false;
+
+  constructor(miner: NodeId) {
+    this.#miner = miner;
+  }
 
   /** Judges all acts of one event together, because their order within a handler is free. */
   judge(acts: readonly Act<Mining>[]): Objection | undefined {
@@ -94,11 +102,13 @@ class Ledger {
     const hash = digestOf(block);
     if (this.#chains.has(hash) || misfit(block, 'Block', 'block')) return;
     this.#seen.set(hash, block);
-    if (this.#flawOf(block) !== undefined) {
+    const before = this.#chains.get(block.parent);
+    if (before === undefined) this.#waited.add(hash);
+    if (before === undefined || !hasProof(block) || placeOf(block.payment?.coin, before) !== -1) {
       this.#hasRefusedWaiting ||= hasWaited;
       return;
     }
-    const chain = [...(this.#chains.get(block.parent) ?? []), block];
+    const chain = [...before, block];
     this.#chains.set(hash, chain);
     if (workOf(chain) > this.#mostWork) {
       this.#best = chain;
@@ -107,13 +117,16 @@ class Ledger {
     for (const other of this.#seen.values()) if (other.parent === hash) this.#learn(other, true);
   }
 
-  #flawOf(block: Block | undefined): string | undefined {
-    if (block === undefined) return 'a block that it has never received';
-    if (!hasProof(block)) return `a block that claims the work ${block.work} without a proof`;
-    const before = this.#chains.get(block.parent);
-    if (before === undefined) return this.#flawOf(this.#seen.get(block.parent));
-    const coin = block.payment?.coin;
-    return placeOf(coin, before) === -1 ? undefined : `two payments of the coin ${coin || '""'}`;
+  #toInvalidTip(tip: string): Objection {
+    const chain: Block[] = [];
+    for (let one = this.#seen.get(tip); one; one = this.#seen.get(one.parent)) chain.unshift(one);
+    if (chain[0]?.parent !== GENESIS)
+      return ['adopted a chain with a block that it has never received', ADVICE.complete];
+    const hashes = chain.map((block) => digestOf(block));
+    const at = hashes.findIndex((hash) => !this.#chains.has(hash));
+    const hasWaited = this.#waited.has(hashes[at] ?? '');
+    const [flaw, advice] = invalidChain({ miner: this.#miner, chain, at, hasWaited });
+    return [`adopted a chain with ${flaw}`, advice];
   }
 
   #toTip(hash: string, block: Block): Objection | undefined {
@@ -121,8 +134,7 @@ class Ledger {
     if (hash !== digestOf(block))
       return ['output a hash that is not that of the block', ADVICE.form];
     const chain = this.#chains.get(hash);
-    if (chain === undefined)
-      return [`adopted a chain with ${this.#flawOf(this.#seen.get(hash))}`, ADVICE.valid];
+    if (chain === undefined) return this.#toInvalidTip(hash);
     if (workOf(chain) <= this.#work)
       return [
         `left a chain with work ${this.#work} for one with work ${workOf(chain)}`,
@@ -189,7 +201,7 @@ export const followsMostWork = invariant<Mining>(
     return (act) => {
       const [first] = event;
       if (first !== undefined && first.event !== act.event) {
-        const ledger = ledgers.get(first.node) ?? new Ledger();
+        const ledger = ledgers.get(first.node) ?? new Ledger(first.node);
         ledgers.set(first.node, ledger);
         const objection = cluster.spec.nodes[first.node] === 'miner' && ledger.judge(event);
         if (objection) report(`${first.node} ${objection[0]}`, first, objection[1]);
