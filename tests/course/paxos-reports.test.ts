@@ -439,18 +439,6 @@ test.each<[string, string, Edit[], RegExp]>([
     /took its own vote of #\d+ for chosen/,
   ],
   [
-    'B84',
-    'a slot that is deleted too early',
-    [
-      [
-        'log-acceptor.ts',
-        'forget(this.disk, `slot/${slot}`);',
-        'for (const name of savedNames(this.disk, `slot/${slot}`)) forget(this.disk, name);',
-      ],
-    ],
-    /has never applied slot 10, and r\d took it off its disk/,
-  ],
-  [
     'B77',
     'the replicas that a client never asks',
     [

@@ -1,14 +1,24 @@
 // Part B: the replicas delete their first slots while one of them still lacks the later ones, and then they restart.
 
-import { explainedTest, labTest, type LabTest, type Subject } from '@netsplit/harness';
+import {
+  explainedTest,
+  type Explainer,
+  labTest,
+  type LabTest,
+  type Subject,
+} from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { ReplicatedLog } from '../../contract.ts';
 import { HEARTBEAT_MS } from '../../given.ts';
 import { ByHand } from '../by-hand.ts';
-import { withGuide } from '../causes/guides.ts';
+import { choiceNotSaved, placeForgotten, slotNotLoaded } from '../causes/forgotten-slots.ts';
 import { whereItStops, whoIsBehind } from '../causes/log-stalls.ts';
 import { deletedWhileLacking } from '../causes/lacking-replica.ts';
 import { onlyStores } from '../causes/only-stores.ts';
+import { replacedChoice } from '../causes/replaced-choice.ts';
+import { deletedSlotOfAGap } from '../causes/slot-deletions.ts';
+import { whyTwoValues } from '../causes/two-values.ts';
+import { chosenSlotReused } from '../causes/used-slot.ts';
 import {
   cutOff,
   except,
@@ -19,12 +29,13 @@ import {
   put,
   restart,
 } from '../log-cluster.ts';
+import { logLaws } from '../log-laws.ts';
 import { ALONE_MS, favour, lawsWith } from '../steering.ts';
 import { DELETED_WITHIN_MS, expectToCatchUp } from './catching-up.ts';
 import { lead, propose } from './hand-steps.ts';
 
 const guide =
-  'Delete only the slots that every replica has applied. Compare whole names on the disk: slot/1 is the beginning of slot/10. After a restart, your saved store does not tell how far the others are. Save that a slot is chosen before you say that you have it, also if you learned that as the leader.';
+  'In these scenes the replicas may delete their first slot, one of them lacks later slots, and the others restart. If a write deletes a later slot, check that every replica had applied it. If none does, check that onStart loads those slots.';
 
 /** Their slots have two digits, and begin like the first. */
 const LATER_COMMANDS = 11;
@@ -76,7 +87,7 @@ async function restartBothToFollow(
 
 /** The leader applies a command, and reports that to the next leader. It crashes before it has a reason to save its store. */
 async function restartAFormerLeader(subject: Subject<ReplicatedLog>): Promise<void> {
-  const cluster = logCluster(subject, { invariants: lawsWith(guide), maxEvents: 1_000_000 });
+  const cluster = logCluster(subject, { invariants: logLaws, maxEvents: 1_000_000 });
   await getDone(cluster, 'c1', put('x', 'a'));
   const old = lastHeardBy(cluster, 'c1');
   const [away = ''] = except(cluster, old);
@@ -132,7 +143,7 @@ const test = labTest<ReplicatedLog>({
   guide,
   run: async (subject) => {
     for (const restarts of [restartBoth, restartTheLeader, restartBothToFollow]) {
-      const cluster = logCluster(subject, { invariants: lawsWith(guide), maxEvents: 1_000_000 });
+      const cluster = logCluster(subject, { invariants: logLaws, maxEvents: 1_000_000 });
       const parts = await deleteTheFirstSlot(cluster);
       await restarts(cluster, parts);
       if (!cluster.isUp(parts.away)) cluster.restart(parts.away);
@@ -143,8 +154,22 @@ const test = labTest<ReplicatedLog>({
   },
 });
 
+/** The scene by hand has advice of its own. */
+function unlessSteered(explain: Explainer<ReplicatedLog>): Explainer<ReplicatedLog> {
+  return (...failure) =>
+    failure[1].advice?.startsWith('In this scene') === true ? undefined : explain(...failure);
+}
+
 export const keptSlots: LabTest = explainedTest(
   test,
   onlyStores,
-  ...[deletedWhileLacking, whereItStops, whoIsBehind].map(withGuide),
+  deletedSlotOfAGap,
+  placeForgotten,
+  chosenSlotReused,
+  choiceNotSaved,
+  deletedWhileLacking,
+  slotNotLoaded,
+  ...[replacedChoice, whyTwoValues].map(unlessSteered),
+  whereItStops,
+  whoIsBehind,
 );
