@@ -101,7 +101,7 @@ export function wrongAnswer(
       sentence: `${answer.node} answered ${name} at #${answer.event}, before any replica had applied it`,
       at: answer,
       advice:
-        'The leader answers when it applies the command, and a get takes a slot too. Each new command of a client needs a new number: otherwise it gets the answer of an earlier one. A client takes only the reply with the number of its present command.',
+        'The leader answers when it applies the command, and a get takes a slot too. Each new command of a client needs a new number, and a replica repeats a remembered result only for exactly that number: otherwise the command gets the answer of an earlier one. A client takes only the reply with the number of its present command.',
     };
   }
   return undefined;
