@@ -14,7 +14,6 @@ const inPieces = (isWhole: string): Edit[] => [
   ],
   ['replica.ts', 'next: Slot = 1;', '$& pieces = new Map();'],
   ['replica.ts', 'this.promises = new Map();', '$& this.pieces.clear();'],
-  ['replica.ts', 'this.leader = this.id;', '$& this.pieces.clear();'],
   [
     'replica.ts',
     'this.onPromise(from, message.accepted);',
