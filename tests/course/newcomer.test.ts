@@ -32,7 +32,7 @@ describe('a newcomer, in a fresh clone', () => {
   it('types npx in src, and a relative path begins there', async () => {
     const src = join(newcomer.folder, 'labs', LAB, 'src');
     writeFileSync(join(src, 'mine.csv'), 'client,op,value,start,end\na,write,1,0,1\n');
-    const words = 'exec -- netsplit check mine.csv --model register'.split(' ');
+    const words = 'exec --loglevel=warn -- netsplit check mine.csv --model register'.split(' ');
     const { exitCode, stderr } = await typedNpm(src, words);
     expect([exitCode, stderr]).toEqual([0, expect.not.stringContaining('mine.csv')]);
   });
