@@ -48,7 +48,8 @@ export function expectCluster(cluster: ExploredCluster): void {
   if (wrongDraw !== undefined)
     throw new RangeError(`draws has ${wrongDraw}: give numbers from 0 to 1`);
   const names = cluster.nodes.map(({ id }) => id);
-  for (const group of faults.partitions?.flat() ?? []) {
+  const { partitions = [] } = faults;
+  for (const group of [partitions].flat(2)) {
     if (!Array.isArray(group))
       throw new RangeError("each partition is a list of groups: partitions: [[['a'], ['b', 'c']]]");
     for (const node of group) expectOneOf('a node of a partition', node, names);

@@ -155,7 +155,7 @@ function sentenceOf(broken: BrokenProperty): string {
   const steps = stepsOf(broken).length - 1;
   const end =
     run?.loopsTo === undefined
-      ? 'here a run ends, because no further step is due'
+      ? 'here a run ends, because no further step is due within the limits of the search'
       : `here a run goes round for ever: all is as it was after step ${run.loopsTo} of ${steps}`;
   return `${UNMET_WORDS.eventually.said}${name}; ${end}`;
 }

@@ -13,6 +13,7 @@ import { playBroken } from './broken-property.ts';
 import { checkedSearch, isBroken } from './checked-search.ts';
 import type { Exploration } from './exploration.ts';
 import { IdleExploration } from './idle-exploration.ts';
+import { limitAdvice } from './limit-advice.ts';
 import { type RecordedSteps, asCase, type StepsTaken, takeSteps } from './recorded-steps.ts';
 import { LabFailure, withVariation } from '../testing/lab-failure.ts';
 import { NO_READING } from '../contract/reading.ts';
@@ -184,15 +185,13 @@ async function exploreAll<P extends Protocol>(
     }
     // Without shrinking, the caller wants only the verdict, or a cluster that can go on by hand.
     const seed = options.playedSeed ?? (options.shrink === false ? options.seed : AS_SEARCHED);
-    // A student cannot raise the limit of a lab's test.
-    const mayBeHidden =
-      broken.kind === 'sometimes' && bound === 'messages' && subject.lab === NO_LAB;
+    const advice = subject.lab === NO_LAB ? limitAdvice(spec.explore, broken, bound) : undefined;
     const repeatable = subject.lab === NO_LAB ? asCase(subject, spec.explore, broken) : undefined;
     steps = repeatable?.steps;
     await playBroken(subject, { ...spec.explore, seed }, repeatable?.broken ?? broken, {
       violates: spec.violates,
       properties: spec.explore.properties,
-      ...(mayBeHidden && { advice: beyondTheLimit(spec.explore, broken.name) }),
+      advice,
     });
   });
   await attempt.catch((thrown: unknown) => {
@@ -201,14 +200,6 @@ async function exploreAll<P extends Protocol>(
       : thrown;
   });
   return { ...session.report(), ...(seen === undefined ? {} : { explored: seen }) };
-}
-
-function beyondTheLimit(
-  { messages, properties }: Pick<Exploration, 'messages' | 'properties'>,
-  name: string,
-): string {
-  const own = properties.find((one) => one.name === name)?.advice;
-  return `The search left out the states with more messages under way than ${messages}, and one of them may meet the goal. Raise "messages". ${own ?? 'If it still fails, find the code that should make this happen.'}`;
 }
 
 /** Whether the code passes the scene in virtual time. */

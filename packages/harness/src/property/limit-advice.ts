@@ -1,0 +1,41 @@
+// Right code may miss a goal because of the limits of an exploration. Only the author of a test can change them, so a lab gives no such advice.
+
+import type { Bound } from '@netsplit/explorer';
+import type { BrokenProperty, Exploration } from './exploration.ts';
+
+type Limits = Pick<Exploration, 'messages' | 'timers' | 'properties'>;
+type Run = NonNullable<BrokenProperty['run']>;
+
+const FIND_THE_CODE = 'If it still fails, find the code that should make this happen.';
+
+/** Names the limit that may have kept the nodes from the goal of a property. Undefined if the failure shows none. */
+export function limitAdvice(
+  { messages, timers, properties }: Limits,
+  { kind, name, run }: BrokenProperty,
+  bound: Bound | undefined,
+): string | undefined {
+  let limit: string | undefined;
+  if (kind === 'sometimes' && bound === 'messages')
+    limit = `The search left out the states with more messages under way than ${messages}, and one of them may meet the goal. Raise "messages".`;
+  else if (kind === 'eventually' && run !== undefined)
+    limit = run.loopsTo === undefined ? usedUpTimers(run, timers) : lastingSplit(run);
+  const own = properties.find((one) => one.name === name)?.advice;
+  return limit && `${limit} ${own ?? FIND_THE_CODE}`;
+}
+
+function usedUpTimers({ steps }: Run, timers = Infinity): string | undefined {
+  if (steps.filter(({ action }) => action?.kind === 'timer').length < timers) return undefined;
+  const [set] = Object.entries(steps.at(-1)?.state?.nodes ?? {}).flatMap(([id, node]) =>
+    node.timers.map((name) => `${id}'s timer ${name}`),
+  );
+  return (
+    set &&
+    `${set} is still set, and may not fire: "timers" is ${timers}, and this run has used them up. So code that retries may be right. Leave "timers" out, and limit "messages" instead; or test the goal in time, with the "liveness" of a clusterProperty.`
+  );
+}
+
+function lastingSplit({ steps, loopsTo }: Run): string | undefined {
+  return steps.slice(loopsTo).every(({ state }) => state?.partition !== undefined)
+    ? 'The network stays split in this loop: a search need not heal it. If the goal needs a healed network, use "drops" in place of "partitions"; or test the goal with the "liveness" of a clusterProperty.'
+    : undefined;
+}
