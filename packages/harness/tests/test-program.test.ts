@@ -110,8 +110,8 @@ describe('the replay of an exploration', () => {
 
   test('names a step that the code can no longer take, and finds the mistake by a search', () => {
     const { stdout, status } = replayed('renamed', 100);
-    expect(stdout).toMatch(/^Step 1 of .* can no longer happen: r1 gets add from s1/);
-    expect(stdout).toContain('a message counts once');
+    expect(stdout).toMatch(/^A step of .* can no longer happen: r1 gets add from s1/);
+    expect(stdout).toMatch(/a message counts once[^]*netsplit view /);
     expect(status).toBe(1);
   });
 });

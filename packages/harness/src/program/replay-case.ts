@@ -13,13 +13,19 @@ import { ProgramOptionError } from './program-options.ts';
 
 type TestOrigin = Extract<Origin, { readonly kind: 'test' }>;
 
+/** The trace to replay, and the folder for the trace of another run that a search finds. */
+interface Files {
+  readonly file: string;
+  readonly traceDir: string;
+}
+
 const say = (line: string): void => void process.stdout.write(`${line}\n`);
 
 /** Runs the case of a trace on today's code, for `--replay`. @returns whether it passed */
 export async function replayCase(
   tests: readonly LabTest[],
   subject: Subject,
-  file: string,
+  { file, traceDir }: Files,
 ): Promise<boolean> {
   const { trace, problems } = readTrace(textOf(file));
   const origin = trace?.header.origin as Origin | undefined;
@@ -33,7 +39,8 @@ export async function replayCase(
     return true;
   }
   const test = testOf(origin, trace?.violations[0]?.rule, tests);
-  if (test.kind === 'exhaustive') return replayExploration(test, subject, origin, file);
+  if (test.kind === 'exhaustive')
+    return replayExploration(test, subject, origin, { file, traceDir });
   if ((await reportOf(withCase(test, origin), subject, origin)) === undefined) return false;
   say(`passed: the case of ${file} no longer fails "${test.title}"`);
   return true;
@@ -44,11 +51,11 @@ async function replayExploration(
   test: LabTest,
   subject: Subject,
   origin: TestOrigin,
-  file: string,
+  { file, traceDir }: Files,
 ): Promise<boolean> {
   let taken: RunReport['recordedSteps'];
   if (origin.case === undefined) {
-    say(`${file} has no steps that decide "${test.title}", so its search runs again`);
+    say(`The run of ${file} alone cannot decide "${test.title}", so its search runs again`);
   } else {
     taken = (await reportOf(withCase(test, origin), subject, origin))?.recordedSteps;
     if (taken === undefined) return false;
@@ -56,10 +63,10 @@ async function replayExploration(
     const verdict =
       impossible === undefined
         ? `The ${count === 1 ? 'step' : `${count} steps`} of ${file} no longer ${count === 1 ? 'fails' : 'fail'}`
-        : `Step ${impossible.step} of ${file} can no longer happen: ${impossible.text}`;
+        : `A step of ${file} can no longer happen: ${impossible}`;
     say(`${verdict}. The search runs again`);
   }
-  const explored = (await reportOf(test, subject, origin))?.explored;
+  const explored = (await reportOf(test, subject, origin, traceDir))?.explored;
   if (explored === undefined) return false;
   // With changed code, an unfinished search tries other runs, and may miss the recorded one.
   const tried =
@@ -83,12 +90,15 @@ async function reportOf(
   test: LabTest,
   subject: Subject,
   { seed, maxEvents }: TestOrigin,
+  traceDir?: string,
 ): Promise<RunReport | undefined> {
   try {
     return await test.run(subject, { seed, runs: 1, maxEvents });
   } catch (error) {
     if (!(error instanceof LabFailure)) throw error;
-    say((await reportFailure(test, subject, error, { seed, program: ownCommand() })).text);
+    say(
+      (await reportFailure(test, subject, error, { seed, traceDir, program: ownCommand() })).text,
+    );
     return undefined;
   }
 }

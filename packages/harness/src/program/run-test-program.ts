@@ -80,7 +80,8 @@ async function runSelected(
   call: number,
 ): Promise<boolean> {
   const { subject, traceDir = '.netsplit/failures' } = given;
-  if (options.replay !== undefined) return replayCase(given.tests, subject, options.replay);
+  if (options.replay !== undefined)
+    return replayCase(given.tests, subject, { file: options.replay, traceDir });
   const { seed = DEFAULT_SEED, repeat = 1, runs = DEFAULT_RUNS, faults, maxEvents } = options;
   const tests = given.tests.filter(({ id }) => options.test === undefined || id === options.test);
   if (given.tests.length === 0) throw new ProgramOptionError('runTestProgram() got no tests');

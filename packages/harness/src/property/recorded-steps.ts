@@ -82,14 +82,14 @@ function follow(space: ClusterSpace, steps: readonly ClusterAction[]): StepsTake
   let ways: readonly Way[] = stepper.initial.map((number) => ({ at: stepper.at(number) }));
   let impossible: StepsTaken['impossible'];
   let broken = brokenIn(ways, space);
-  for (const [index, step] of steps.entries()) {
+  for (const step of steps) {
     if (broken !== undefined) break;
     const all = ways.flatMap((before) => before.at.choices.map((one) => ({ ...one, before })));
     const alike = all.filter(({ action }) => outlineOf(action) === outlineOf(step));
     const same = alike.filter(({ action }) => JSON.stringify(action) === JSON.stringify(step));
     const byState = new Map((same.length > 0 ? same : alike).map((one) => [one.to, one]));
     if (byState.size === 0) {
-      impossible ??= { step: index + 1, text: space.label(step) };
+      impossible ??= space.label(step);
       continue;
     }
     ways = [...byState.values()]

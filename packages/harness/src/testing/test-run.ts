@@ -71,8 +71,8 @@ export interface RunReport {
   /** An exploration with a `case` takes only the steps of that run. */
   readonly recordedSteps?: {
     readonly count: number;
-    /** The first step that the code can no longer take: its number from 1, and its description. */
-    readonly impossible?: { readonly step: number; readonly text: string };
+    /** The first step that the code can no longer take, in words. */
+    readonly impossible?: string;
   };
   /** The kinds of fault that a property's cases had. */
   readonly drawn?: {
