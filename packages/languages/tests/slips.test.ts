@@ -72,6 +72,7 @@ netsplit.run({"server": Server})`,
     ['pass', '    def vote(self, sender): return self.voted is sender', /:5: 'is' asks/],
     ['self.votes = set(self.id)', '', /:4: .*letters/],
     ['random.seed(42)', '', /:4: .*same numbers/],
+    ['self.dice = random.Random(42); self.dice.random()', '', /:4: .*same numbers/],
     ['pass', '    def on_timeout(self, name): pass', /:5: nothing calls on_timeout.*on_timer/],
     ['pass', '    def on_request(self, id, request): pass', /:5: .*replaces the one at line 3/],
     ['self.output = []; self.output("a", 1)', '', /:4: .*hides the method/],
@@ -96,6 +97,10 @@ class Book:
     def __init__(self, seen={}, more=[]):
         self.seen = dict(seen)
         self.seen[1] = self.names[0]
+        self.unused = random.Random(0)
+def upper(text, cache={}):
+    if text not in cache: cache[text] = text.upper()
+    return cache[text]
 random.seed(1)`;
     const handler = 'self.write("open", {1: 2}); self.respond(id, {"kind": "echoed", "text": ""})';
     expect((await failureOf(python(handler, rest)))?.advice).toBe('Read on.');

@@ -77,7 +77,9 @@ function sharedByDefault(line: CodeLine, program: OwnCode): string | undefined {
   if (!/^\s*def /.test(line.code)) return undefined;
   const body = [line, ...linesInside(line, program)].map(({ code }) => code).join('\n');
   const defaults = new RegExp(`[(,] *(\\w+) *(?::[^=,]+)?= *${COLLECTION}`, 'g');
-  for (const [, name] of line.code.matchAll(defaults)) {
+  for (const [, name = ''] of line.code.matchAll(defaults)) {
+    // A common idiom shares the default on purpose.
+    if (/cache|memo/.test(name)) continue;
     const field = new RegExp(`\\bself\\.(\\w+) *= *${name} *(?:$|;)`, 'm').exec(body)?.[1];
     const isChanged =
       new RegExp(`(?<![.\\w])${name}${CHANGE}`).test(body) ||
@@ -96,6 +98,10 @@ function setOfLetters({ code }: CodeLine): string | undefined {
 
 /** A seed at the top of a file does no harm, because handlers draw from their node. */
 function fixedSeed(line: CodeLine, program: OwnCode): string | undefined {
+  const generator = /(\w+) *= *random\.Random\(/.exec(line.code)?.[1];
+  const isUnused =
+    generator !== undefined && program.placeOf(new RegExp(`\\b${generator}\\.\\w`)) === undefined;
+  if (isUnused) return undefined;
   return /\brandom\.(seed|Random)\(\d+\)/.test(line.code) &&
     /^\s*def \w+\(self\b/.test(ownerOf(line, program)?.code ?? '')
     ? 'with this seed, all nodes draw the same numbers. Draw from self.random, and give it no seed.'
