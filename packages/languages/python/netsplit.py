@@ -133,7 +133,7 @@ class Node:
 
 
 class _Life:
-    """What the library keeps for a node from its start to its crash."""
+    """The library's data of a node, from its start to its crash."""
 
     #: A list while a handler runs.
     effects = None

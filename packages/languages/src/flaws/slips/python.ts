@@ -13,7 +13,7 @@ export const PYTHON_SLIPS = [
 
 const COLLECTION = String.raw`(?:[[{]|(?:\w+\.)?(?:list|dict|set|deque|defaultdict|Counter)\()`;
 
-/** What follows the name of a collection in a statement that changes it. */
+/** The part after the name of a collection, in a statement that changes it. */
 const CHANGE = String.raw`(?:\[.*\] *[-+]?=(?!=)|\.(?:append|extend|insert|add|update|setdefault)\()`;
 
 /** The empty handler of the starter often stays below the one that its student wrote. */
@@ -67,7 +67,7 @@ function sharedByClass(line: CodeLine, program: OwnCode): string | undefined {
   if (owner === undefined || type === undefined || isNode(owner, program)) return undefined;
   const assignment = new RegExp(`\\bself\\.${name}\\b *(:[^=]+|,[\\w., ]+)?=(?!=)`);
   if (linesInside(owner, program).some(({ code }) => assignment.test(code))) return undefined;
-  // Whoever writes the name of the class means to share.
+  // Code that names the class means to share.
   return program.placeOf(new RegExp(`(?<!\\b(?:${type}|cls))\\.${name}${CHANGE}`)) === undefined
     ? undefined
     : `all objects of ${type} share this one ${name}. Make it in __init__, so that each has its own.`;
