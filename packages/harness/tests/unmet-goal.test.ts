@@ -26,6 +26,22 @@ class GreetsOnce extends Greeter {
   override onTimer(): void {}
 }
 
+class WaitsForEver extends Greeter {
+  override onTimer(): void {
+    this.setTimer('retry', 5);
+  }
+}
+
+/** Its timer changes a field, so its runs end in a loop. */
+class CountsForEver extends Greeter {
+  isOdd = false;
+
+  override onTimer(): void {
+    this.isOdd = !this.isOdd;
+    this.setTimer('retry', 5);
+  }
+}
+
 async function failureOf(node: typeof Greeter, more: Partial<Exploration>) {
   const exploration = clusterExploration({
     title: 'a hears b',
@@ -57,8 +73,12 @@ test('a loop in which the network stays split says so', async () => {
   expect(failure?.advice).toMatch(/^The network stays split/);
 });
 
-test('code that does not retry gets no such excuse', async () => {
-  const failure = await failureOf(GreetsOnce, { timers: 5, faults: { drops: 2 } });
+test.each([
+  ['has no timer left', GreetsOnce, 5],
+  ['has a timer without a limit', WaitsForEver, undefined],
+  ['loops in a whole network', CountsForEver, undefined],
+])('code that does not retry, and %s, gets no such excuse', async (_, node, timers) => {
+  const failure = await failureOf(node, { timers, faults: { drops: 2 } });
   expect(failure?.violation.sentence).toContain('a has heard');
   expect(failure?.text).not.toMatch(/still set|stays split/);
 });
