@@ -155,6 +155,14 @@ it('a silent node is in doubt until it answers, or until a kill would report it'
   expect(cluster.hasNodeInDoubt).toBe(false);
 });
 
+it('a node is in doubt from a roll call until it answers', async () => {
+  const cluster = await real(await probes(1));
+  cluster.callRoll();
+  expect(cluster.hasNodeInDoubt).toBe(true);
+  await vi.waitUntil(() => !cluster.hasNodeInDoubt, { timeout: 30_000 });
+  expect(await objections(cluster)).toEqual([]);
+});
+
 it('a crash is recorded before its restart, however short it is', async () => {
   const cluster = await real(await probes(1));
   await reboot(cluster, 'n1');
