@@ -61,6 +61,25 @@ test('tests without ids get different ones, and their traces the name of the pro
   expect(recorded).not.toContain('reading');
 });
 
+test('a program refuses the trace of another program, also if a test has its id', () => {
+  const [, trace = ''] = / --replay (\S+)/.exec(run('two.ts', '--runs', '1').stdout) ?? [];
+  const foreign = join(traces, 'foreign.trace.ndjson');
+  writeFileSync(foreign, readFileSync(trace, 'utf8').replaceAll('"property-2"', '"property"'));
+  const { stdout, stderr, status } = program('--replay', foreign);
+  expect(stdout).not.toContain('passed');
+  expect(stderr).toMatch(/is a run of "the answer is no" in the program two\. This program has no/);
+  expect(status).toBe(3);
+});
+
+test('a replay names the test that it takes for one with another title', () => {
+  const [, trace = ''] = / --replay (\S+)/.exec(run('two.ts', '--runs', '1').stdout) ?? [];
+  const older = join(traces, 'older.trace.ndjson');
+  writeFileSync(older, readFileSync(trace, 'utf8').replaceAll('the answer is no', 'old words'));
+  expect(run('two.ts', '--replay', older).stdout).toMatch(
+    /^No test has the title "old words" now, so the replay uses "the answer is no"\n/,
+  );
+});
+
 test('of two tests with one title, a replay runs the one whose rule broke', () => {
   vi.stubEnv('ONE_TITLE', '1');
   const [, trace = ''] = / --replay (\S+)/.exec(run('two.ts', '--runs', '1').stdout) ?? [];

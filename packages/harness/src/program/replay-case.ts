@@ -34,11 +34,19 @@ export async function replayCase(
   }
   const isUnknown =
     origin.title !== undefined && tests.every(({ title }) => title !== origin.title);
-  if (isUnknown && isOtherCall(trace?.header.subject, subject.name)) {
+  const recordedBy = trace?.header.subject ?? subject.name;
+  if (isUnknown && programOf(recordedBy) !== programOf(subject.name)) {
+    throw new ProgramOptionError(
+      `${file} is a run of "${origin.title}" in the program ${programOf(recordedBy)}. This program has no test with that title`,
+    );
+  }
+  if (isUnknown && recordedBy !== subject.name) {
     say(`skipped: "${origin.title}" is a test of another runTestProgram()`);
     return true;
   }
   const test = testOf(origin, trace?.violations[0]?.rule, tests);
+  if (isUnknown)
+    say(`No test has the title "${origin.title}" now, so the replay uses "${test.title}"`);
   if (test.kind === 'exhaustive')
     return replayExploration(test, subject, origin, { file, traceDir });
   if ((await reportOf(withCase(test, origin), subject, origin)) === undefined) return false;
@@ -124,11 +132,8 @@ function testOf(
   return found;
 }
 
-/** Whether two subjects have the names of different calls in one program. */
-function isOtherCall(recorded: string | undefined, own: string): boolean {
-  const programOf = (name = ''): string => name.replace(/-call\d+$/, '');
-  return recorded !== own && programOf(recorded) === programOf(own);
-}
+/** The subject of a program's later calls has the number of the call in its name. */
+const programOf = (subject: string): string => subject.replace(/-call\d+$/, '');
 
 const stemOf = (id: string): string => id.replace(/-\d+$/, '');
 
