@@ -97,7 +97,7 @@ describe('netsplit explore of a lab', () => {
       twice.replace("this.send('s1', word);", "this.send('s1', `${word}!`);"),
     );
     const renamed = await typed(lab, 'replay', `${lab.dir}/${trace}`);
-    expect(renamed.stdout).toContain('One run does not show');
+    expect(renamed.stdout).toMatch(/can no longer happen: s1 gets hello.*\nOne run does not show/);
 
     lab.write('src/index.ts', works);
     const mended = await typed(lab, 'replay', `${lab.dir}/${trace}`);

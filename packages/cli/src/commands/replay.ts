@@ -296,7 +296,7 @@ function sayTestDecides(
 
 /** Says whether the steps of a counterexample still break its property. */
 function sayProperty(
-  { property, verdict, why }: Recheck,
+  { property, verdict, why, impossible }: Recheck,
   { recorded, subject, labWord }: Runs,
   { terminal }: Pick<Context, 'terminal'>,
 ): void {
@@ -304,6 +304,7 @@ function sayProperty(
     terminal.say(`These steps still violate "${property}"${why === undefined ? '.' : `: ${why}`}`);
     return;
   }
+  if (impossible !== undefined) terminal.say(`A recorded step can no longer happen: ${impossible}`);
   terminal.say(
     verdict === 'mended'
       ? `These steps no longer violate "${property}". Other runs may.`

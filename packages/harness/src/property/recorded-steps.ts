@@ -25,6 +25,10 @@ export type StepsTaken = NonNullable<RunReport['recordedSteps']> & {
 /** Changed code may offer several steps that are like a recorded one. At most so many runs go on side by side. */
 const MOST_RUNS = 100;
 
+export function stepsOf(run: BrokenProperty['run']): RecordedSteps {
+  return { steps: (run?.steps ?? []).flatMap(({ action }) => action ?? []) };
+}
+
 /**
  * The steps of a counterexample, and the failure that {@link takeSteps} makes of them. The recording takes the steps in place of a
  * second search, so the report has to show that failure. Undefined if the steps alone do not fail.
@@ -35,7 +39,7 @@ export function asCase<P extends Protocol>(
   { kind, run }: BrokenProperty,
 ): { readonly steps: RecordedSteps; readonly broken: BrokenProperty } | undefined {
   if (kind !== 'always' || run === undefined) return undefined;
-  const steps = { steps: run.steps.flatMap(({ action }) => action ?? []) };
+  const steps = stepsOf(run);
   try {
     const { broken } = takeSteps(subject, cluster, steps);
     return broken && { steps, broken };
