@@ -158,6 +158,12 @@ it('does not take two additions to one counter for a request that took effect tw
   expect(failure?.text).not.toContain('did again');
 });
 
+it('blames no repeated message for an event whose mistake the test has named', async () => {
+  const result = await resultOf('paxos', 'a-former-leader-does-not-save-its-promise', 'B86');
+  expect(result?.failure?.violation.sentence).toMatch(/At #\d+ it accepted .* in the lower ballot/);
+  expect(result?.failure?.text).not.toContain('did again');
+});
+
 describe('the events of a stall whose cause the test knows', () => {
   it('leave out innocent nodes of the goal, and requests that went down with their node', async () => {
     const failure = (await resultOf('raft', 'stands-with-an-empty-log', 'D7'))?.failure;

@@ -224,7 +224,7 @@ function storyOfEvent(trace: Trace, violation: Violation): Story {
     const events = withSurroundings([end, ...changes, ...causes], trace);
     return { ...told(events, trace, said), at: changes[0]?.n };
   }
-  const first = sameBefore(end, trace);
+  const first = repeatedBy(end, said, trace);
   const way = wayBackFrom(end, trace);
   const forgot = first && forgottenBetween(first, end, trace);
   const conclusion = conclusionOf(
@@ -252,6 +252,16 @@ function storyOfEvent(trace: Trace, violation: Violation): Story {
     ...told(withSurroundings(events, trace), trace, said),
     ...(conclusion && { conclusion }),
   };
+}
+
+/**
+ * The earlier event that `end` repeats. If the sentence cites `end` and not that event, the test has named another mistake, and
+ * the repetition is harmless.
+ */
+function repeatedBy(end: TraceEvent, said: string, trace: Trace): TraceEvent | undefined {
+  const first = sameBefore(end, trace);
+  const cited = numberedIn(said, trace);
+  return first && cited.includes(end) && !cited.includes(first) ? undefined : first;
 }
 
 /** If a node did nothing with a message, its last change may be the reason. */
