@@ -93,6 +93,13 @@ describe('the package netsplit, installed elsewhere', () => {
     expect((await outsider.npm('exec', '--', 'netsplit', '--help')).text).toContain('npx netsplit');
   });
 
+  it("names the setting that Yarn needs in place of Plug'n'Play", async () => {
+    outsider.write('pnp.mjs', "process.versions.pnp = '3';");
+    const ended = await outsider.node('--import=./pnp.mjs', `${PACKAGE}/bin/netsplit.mjs`);
+    expect(ended.stderr).toContain('yarn config set nodeLinker node-modules');
+    expect(ended.exitCode).toBe(4);
+  });
+
   it('judges a history', async () => {
     expect(await run('history', program('history'))).toBe('not-linearizable\n');
   });

@@ -8,6 +8,11 @@ const ROOT = join(dirname(fileURLToPath(import.meta.url)), '../../..');
 
 /** Runs the command. */
 export async function launch() {
+  if (process.versions['pnp'] !== undefined) {
+    console.error("Yarn's Plug'n'Play hides the packages inside netsplit. Run:");
+    console.error('yarn config set nodeLinker node-modules && yarn install');
+    process.exit(4);
+  }
   // The grader starts its processes with this script.
   process.env['NETSPLIT_LAUNCHER'] = fileURLToPath(new URL('run-entry.mjs', import.meta.url));
   const { main } = await loadEntry(sourceOf('main'), ifInstalled);
