@@ -83,6 +83,19 @@ test.each([
   expect(failure?.text).not.toMatch(/still set|stays split/);
 });
 
+test('a timer that does nothing is named, also when the timers are used up', async () => {
+  const failure = await failureOf(WaitsForEver, { timers: 2, faults: { drops: 2 } });
+  expect(failure?.advice).toMatch(
+    /^a's timer retry is still set, but nothing changes when it fires/,
+  );
+});
+
+test('a timer that "allows" holds back is not said to do nothing', async () => {
+  const allows = ({ kind }) => kind !== 'timer';
+  const failure = await failureOf(Greeter, { timers: 0, faults: { drops: 2 }, allows });
+  expect(failure?.advice).toMatch(/is still set, and may not fire/);
+});
+
 test('a count in place of the partitions is refused with an example', async () => {
   const failure = await failureOf(Greeter, { faults: { partitions: 1 as never } });
   expect(failure?.violation.sentence).toContain("partitions: [[['a'], ['b', 'c']]]");

@@ -185,7 +185,8 @@ async function exploreAll<P extends Protocol>(
     }
     // Without shrinking, the caller wants only the verdict, or a cluster that can go on by hand.
     const seed = options.playedSeed ?? (options.shrink === false ? options.seed : AS_SEARCHED);
-    const advice = subject.lab === NO_LAB ? limitAdvice(spec.explore, broken, bound) : undefined;
+    const advice =
+      subject.lab === NO_LAB ? limitAdvice(subject, spec.explore, broken, bound) : undefined;
     const repeatable = subject.lab === NO_LAB ? asCase(subject, spec.explore, broken) : undefined;
     steps = repeatable?.steps;
     await playBroken(subject, { ...spec.explore, seed }, repeatable?.broken ?? broken, {

@@ -56,9 +56,38 @@ export function asCase<P extends Protocol>(
 export function takeSteps<P extends Protocol>(
   subject: Subject<P>,
   cluster: Exploration<P>,
-  { steps }: RecordedSteps,
+  recorded: RecordedSteps,
 ): StepsTaken {
-  let taken: StepsTaken = { count: steps.length };
+  return walk(subject, cluster, recorded).taken;
+}
+
+/** Whether timers could fire after these steps if `timers` had no limit, and none of them would change anything. */
+export function areTimersIdleAfter<P extends Protocol>(
+  subject: Subject<P>,
+  cluster: Exploration<P>,
+  recorded: RecordedSteps,
+): boolean {
+  const unlimited = { ...cluster, timers: undefined, messages: undefined, properties: [] };
+  const { taken, ways } = walk(subject, unlimited, recorded);
+  const isIdle = ({ at }: Way): boolean => {
+    const firings = at.choices.filter(({ action }) => action.kind === 'timer');
+    return firings.length > 0 && firings.every(({ to }) => to === at.number);
+  };
+  return taken.impossible === undefined && ways.every(isIdle);
+}
+
+/** The result of taking steps, and the runs that they have led to. */
+interface Walk {
+  readonly taken: StepsTaken;
+  readonly ways: readonly Way[];
+}
+
+function walk<P extends Protocol>(
+  subject: Subject<P>,
+  cluster: Exploration<P>,
+  { steps }: RecordedSteps,
+): Walk {
+  let walked: Walk = { taken: { count: steps.length }, ways: [] };
   // Mended code may ignore a message, and its delivery is then still a step.
   const exact = { ...cluster, keepsOrder: true, countsNoOps: true };
   subject
@@ -66,12 +95,12 @@ export function takeSteps<P extends Protocol>(
       ...clusterSearch(explored),
       // The subject guards this call against endless loops.
       advance: () => {
-        taken = follow(new ClusterSpace(explored), steps);
+        walked = follow(new ClusterSpace(explored), steps);
         return false;
       },
     }))
     .advance();
-  return taken;
+  return walked;
 }
 
 /** A run so far: its last state, and the run before its last step. */
@@ -81,7 +110,7 @@ interface Way {
   readonly before?: Way;
 }
 
-function follow(space: ClusterSpace, steps: readonly ClusterAction[]): StepsTaken {
+function follow(space: ClusterSpace, steps: readonly ClusterAction[]): Walk {
   const stepper = new Stepper(space);
   let ways: readonly Way[] = stepper.initial.map((number) => ({ at: stepper.at(number) }));
   let impossible: StepsTaken['impossible'];
@@ -101,7 +130,8 @@ function follow(space: ClusterSpace, steps: readonly ClusterAction[]): StepsTake
       .map(({ to, action, before }) => ({ at: stepper.at(to), action, before }));
     broken = brokenIn(ways, space);
   }
-  return { count: steps.length, ...(impossible && { impossible }), ...(broken && { broken }) };
+  const count = steps.length;
+  return { taken: { count, ...(impossible && { impossible }), ...(broken && { broken }) }, ways };
 }
 
 /** A step with only the kind of its message. */
