@@ -1,3 +1,12 @@
+import {
+  hostNode,
+  type Invocation,
+  Node,
+  type RequestId,
+  Simulation,
+  TraceText,
+  TraceWriter,
+} from '@netsplit/simulator';
 import { describe, expect, it } from 'vitest';
 import { operationAfter } from '../src/model/operations.ts';
 import { asking, modelOf, TraceLines } from './trace-lines.ts';
@@ -107,4 +116,60 @@ it('keeps up to three waiting operations of a client in view', () => {
     { row: 2, shownTo: 3 },
     { row: 2, shownTo: undefined },
   ]);
+});
+
+describe('an answer after a timeout', () => {
+  /** Answers each request after 25 ms. */
+  class Slow extends Node<never, string, string> {
+    override onRequest(id: RequestId): void {
+      this.setTimer(id, 25);
+    }
+
+    override onTimer(id: string): void {
+      this.respond(id, 'done');
+    }
+  }
+
+  function run(patience: Partial<Invocation>, forMs = 100) {
+    const text = new TraceText();
+    const simulation = new Simulation({
+      seed: 1,
+      nodes: [{ id: 'n1', create: (context) => hostNode(Slow, context) }],
+      record: new TraceWriter(text),
+    });
+    simulation.invoke({ client: 'c1', to: 'n1', request: 'go', timeoutMs: 10, ...patience });
+    simulation.runFor(forMs);
+    simulation.close();
+    const { operations, trace } = modelOf(text.toString());
+    const [operation] = operations;
+    if (operation === undefined) throw new Error('nothing was asked');
+    const verdicts = trace.events.map((_, at) => operationAfter(operation, at)?.verdict);
+    const lostAtMs = (trace.events[verdicts.indexOf('lost')]?.t ?? Infinity) / 1000;
+    return { outcome: simulation.history()[0]?.outcome, answered: operation.answered, lostAtMs };
+  }
+
+  it('does not count if the client has given up', () => {
+    expect(run({})).toEqual({ outcome: 'info', answered: undefined, lostAtMs: 10 });
+    expect(run({ retries: 1 })).toEqual({ outcome: 'info', answered: undefined, lostAtMs: 20 });
+  });
+
+  it('counts if the client still tries, and the operation is not lost before', () => {
+    const answered = { outcome: 'ok', answered: 'done', lostAtMs: Infinity };
+    expect(run({ retries: 5 })).toEqual(answered);
+    expect(run({ retries: 1, retryAfterMs: 50 })).toEqual(answered);
+    expect(run({ retries: 1, retryAfterMs: 50 }, 20)).toEqual({
+      outcome: 'pending',
+      answered: undefined,
+      lostAtMs: Infinity,
+    });
+  });
+
+  it('does not count in an older trace if the client has begun its next operation', () => {
+    const lines = new TraceLines(['n1'])
+      .event({ node: 'n1', kind: 'request', id: 'r1', client: 'c1', operation: 'o1', request: 1 })
+      .event({ node: 'n1', kind: 'timeout', request: 'r1', client: 'c1', operation: 'o1' })
+      .event({ node: 'n1', kind: 'request', id: 'r2', client: 'c1', operation: 'o2', request: 2 })
+      .event({ node: 'n1', kind: 'sync', effects: [{ do: 'respond', id: 'r1', response: 1 }] });
+    expect(modelOf(lines.text).operations[0]).toMatchObject({ verdict: 'lost', to: undefined });
+  });
 });

@@ -1,6 +1,7 @@
 import { nameOf, onlySteers, type Trace } from '@netsplit/simulator/trace';
 import { eachAbout, NONE, TOPIC, type Columns } from './columns.ts';
 import { fewWords } from './few-words.ts';
+import { WaitingClients } from './waiting-clients.ts';
 
 /** A client's operation, from its request to the answer. */
 export interface Operation {
@@ -10,7 +11,7 @@ export interface Operation {
   /** The request and the answer in few words. */
   readonly asked: string;
   readonly answered: string | undefined;
-  /** Event positions. `to` is undefined if the operation was never answered. */
+  /** Event positions. `to` is undefined if the operation got no answer while its client waited. */
   readonly from: number;
   readonly to: number | undefined;
   /** `culprit`: the answer at which a property was violated; `lost`: the client gave it up. */
@@ -32,7 +33,9 @@ export function operationsOf(trace: Trace, columns: Columns): readonly Operation
   const open = new Map<string, Draft>();
   const violating = new Set(trace.violations.map(({ n }) => n));
   const { withoutAnswer = [] } = trace.header;
+  const waiting = new WaitingClients(trace);
   eachAbout(TOPIC.clients, trace, columns, (event, at) => {
+    waiting.see(event, at);
     if (event.kind === 'request' || (event.kind === 'drop' && event.request !== undefined)) {
       const id = event.kind === 'request' ? event.id : (event.request ?? '');
       if (onlySteers(id, trace)) return;
@@ -57,22 +60,23 @@ export function operationsOf(trace: Trace, columns: Columns): readonly Operation
       if (begun === undefined && !withoutAnswer.includes(nameOf(request))) operations.push(draft);
       open.set(name, draft);
       open.set(id, draft);
-    } else if (event.kind === 'timeout') {
-      const draft = open.get(event.operation) ?? open.get(event.request);
-      if (draft !== undefined && draft.to === undefined) {
-        draft.verdict = 'lost';
-        draft.lostAt = at;
-      }
     }
     for (const effect of event.effects) {
       if (effect.do !== 'respond') continue;
       const draft = open.get(effect.id);
-      if (draft === undefined || draft.to !== undefined) continue;
+      if (draft === undefined || draft.to !== undefined || !waiting.takesAnswer(draft)) continue;
       draft.to = at;
       draft.answered = fewWords(effect.response);
       draft.verdict = violating.has(event.n) ? 'culprit' : 'none';
     }
   });
+  for (const draft of operations) {
+    const lostAt = draft.to === undefined ? waiting.gaveUpAt(draft.id) : undefined;
+    if (lostAt === undefined) continue;
+    draft.verdict = 'lost';
+    // A paused node may get the request after the client has given up.
+    draft.lostAt = Math.max(lostAt, draft.from);
+  }
   return inRows(operations);
 }
 
