@@ -158,3 +158,18 @@ it.each([{ jumpMs: -20 }, { frozen: true, forMs: 20 }] as const)(
     expect(timersToFire(model, model.count - 1, 'n1')[0]).toMatch(/^round in /);
   },
 );
+
+it('says that a timer is overdue if the run has let its time pass', () => {
+  const timer = { do: 'timer', name: 'retry', dueMs: 2 };
+  const model = modelOf(
+    new TraceLines(['n1'])
+      .event({ node: 'n1', kind: 'start', incarnation: 0, effects: [timer] })
+      .event({ node: 'n1', kind: 'sync' })
+      .event({ node: 'n1', kind: 'sync' }).text,
+  );
+  expect([0, 1, 2].flatMap((at) => timersToFire(model, at, 'n1'))).toEqual([
+    'retry in 1 ms',
+    'retry in 0 ms',
+    'retry is 1 ms overdue',
+  ]);
+});

@@ -13,7 +13,11 @@ export function timersToFire(model: RunModel, at: number, node: string): readonl
       if (hasClockChanged(model, node, from, at))
         return `${name} (the clock has changed since it was set)`;
       if (dueMs === Infinity) return `${name} (the clock stands still)`;
-      return `${name} in ${formatMs(Math.max(0, dueMs * 1000 - nowUs))}`;
+      // A search, a choice by hand or a pause may hold a timer back.
+      const leftUs = Math.round(dueMs * 1000) - nowUs;
+      return leftUs < 0
+        ? `${name} is ${formatMs(-leftUs)} overdue`
+        : `${name} in ${formatMs(leftUs)}`;
     });
 }
 
