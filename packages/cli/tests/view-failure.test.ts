@@ -1,3 +1,4 @@
+import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { serveView } from '../src/commands/view/live-view.ts';
 import { Terminal } from '../src/terminal/terminal.ts';
@@ -47,4 +48,13 @@ test('view runs a failure again, but not that of a program on the code in src', 
   expect((await viewed(lab)).said).toContain('run again');
   lab.write(TRACE, lab.read(TRACE).replace('"subject":"src"', '"subject":"program:python"'));
   expect((await viewed(lab)).recording).toBe(lab.read(TRACE));
+});
+
+test('a page of a test’s failure does not name the folder of its author', async () => {
+  const lab = new LoneLab();
+  await typed(lab, 'test', 'A1');
+  await typed(lab, 'view', 'A1', '--out', join(lab.dir, 'failure.html'));
+  const page = lab.read('failure.html');
+  expect(page.includes(TRACE)).toBe(true);
+  expect(page.includes(lab.dir)).toBe(false);
 });

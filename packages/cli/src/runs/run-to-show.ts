@@ -1,4 +1,5 @@
 import { existsSync, statSync } from 'node:fs';
+import { resolve } from 'node:path';
 import type { Lab } from '@netsplit/course';
 import type { TraceSource } from '@netsplit/viewer';
 import type { Context } from '../command.ts';
@@ -59,7 +60,7 @@ export async function runToShow(
     if (misfit !== undefined) terminal.aside(`The run ends early, because ${misfit}.`);
     return { source: { text }, title };
   }
-  if ('file' in lab) return { source: lab, title: lab.file };
+  if ('file' in lab) return { source: lab, title: desk.shown(resolve(lab.file)) };
   const latest = options.scenario === undefined ? latestFailure(lab, desk) : undefined;
   if (latest !== undefined && options.solution !== true && options.seed === undefined) {
     await prepareFailure(lab, latest, { desk, terminal });
