@@ -24,6 +24,14 @@ describe('a tree of runs', () => {
     expect([tree.otherOf('c')?.id, tree.otherOf('a')?.id]).toEqual(['b', 'b']);
   });
 
+  it('finds the run that a fork comes from, also among several', () => {
+    const tree = ForkTree.of(first, 'the run')
+      .with({ parent: undefined, after: 0, label: 'another', model: other })
+      .with({ parent: 'b', after: 3, label: 'dropped', model: other })
+      .with({ parent: 'c', after: 9, label: 'crashed', model: other });
+    expect(['a', 'b', 'd'].map((id) => tree.rootOf(id)?.id)).toEqual(['a', 'b', 'b']);
+  });
+
   it('goes on with names after z', () => {
     let tree = ForkTree.of(first, 'the run');
     for (let count = 0; count < 27; count++) {

@@ -9,7 +9,10 @@ export function Header({ session }: { readonly session: Session }) {
   const trace = session.model.value?.trace;
   const header = trace?.header;
   const violation = trace?.violations[0];
-  const name = nameOfRun(session);
+  // A live fork has the name and the seed of the run that it comes from.
+  const { tree, fork } = session.runs;
+  const root = session.live.value === undefined ? undefined : tree.value.rootOf(fork.value?.id);
+  const name = root?.label ?? runName(header?.origin);
   return (
     <header class="top">
       <span class="brand" role="img" aria-label="Netsplit">
@@ -31,7 +34,7 @@ export function Header({ session }: { readonly session: Session }) {
               {header.subject}
             </span>
           )}
-          <span>{seedWords(header)}</span>
+          <span>{seedWords(root?.model.trace.header ?? header)}</span>
         </h1>
       )}
       {violation !== undefined && (
@@ -103,10 +106,4 @@ function Following({ session: { classroom } }: { readonly session: Session }) {
       Back to the presenter
     </button>
   );
-}
-
-/** The scenario or test that the run comes from: its title in a live session, else the id in the trace. */
-function nameOfRun({ live, model, runs }: Session): string | undefined {
-  if (live.value !== undefined) return runs.tree.value.root?.label;
-  return runName(model.value?.trace.header.origin);
 }

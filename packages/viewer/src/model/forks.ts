@@ -43,6 +43,12 @@ export class ForkTree {
     return this.forks.find((fork) => fork.id === id);
   }
 
+  /** The run without a parent that a fork comes from. A live session may have several. */
+  rootOf(id: ForkId | undefined): Fork | undefined {
+    const fork = this.get(id);
+    return fork?.parent === undefined ? fork : this.rootOf(fork.parent);
+  }
+
   childrenOf(id: ForkId): readonly Fork[] {
     return this.forks.filter(({ parent }) => parent === id);
   }
