@@ -171,6 +171,17 @@ describe('a live session in a browser', () => {
     await expect.poll(length, PATIENT).toBe(before);
   });
 
+  it('cuts off the marked node with i p, as the button does', async () => {
+    const page = await sit((await serve()).url);
+    await goTo(page, 4);
+    const marked = () => page.locator('.cut-toggle[aria-pressed=true]').allInnerTexts();
+    await page.locator('.cut-toggle', { hasText: 's1' }).click();
+    await expect.poll(marked, PATIENT).toEqual(['s1']);
+    await page.keyboard.press('i');
+    await page.keyboard.press('p');
+    await expect.poll(async () => (await runs(page))[1], PATIENT).toContain('s1 | c1');
+  });
+
   it('restarts what is down with i r', async () => {
     const page = await sit((await serve()).url);
     await goTo(page, 4);
@@ -249,6 +260,7 @@ describe('a live session in a browser', () => {
       .poll(() => page.locator('.live-note').first().innerText(), PATIENT)
       .toContain('new code is loaded');
     await expect.poll(() => page.locator('.law.broken').count(), PATIENT).toBe(0);
+    expect(await page.locator('.answer').count()).toBe(0);
     await page.getByRole('button', { name: 'Save as test' }).click();
     await expect.poll(() => [...lab.saved.keys()].length, PATIENT).toBe(1);
   });
@@ -261,6 +273,7 @@ describe('a live session in a browser', () => {
     expect(await number(page)).toBe('#5');
     await page.getByLabel('Begin another run').selectOption({ label: 'A fresh cluster' });
     await expect.poll(() => runs(page), PATIENT).toContain('by hand');
+    await expect.poll(() => page.locator('h1').innerText(), PATIENT).toContain('by hand');
     await page.getByRole('button', { name: 'Ask', exact: true }).click();
     await expect.poll(() => page.locator('.pending-item.request').count(), PATIENT).toBe(1);
   });

@@ -1,9 +1,11 @@
-import { type LabTest, labTest, type Subject } from '@netsplit/harness';
+import { LabFailure, type LabTest, labTest, type Subject } from '@netsplit/harness';
 import { type Fault, readSession, readTrace } from '@netsplit/simulator';
 import { describe, expect, it } from 'vitest';
+import { isAnswerFor } from '../src/live/answer.ts';
 import { LiveHost } from '../src/live/host.ts';
 import type { Opening } from '../src/live/lab.ts';
 import type { ForkView, LiveChoice, PageWord, ServerWord } from '../src/live/protocol.ts';
+import { seedWords } from '../src/model/run-name.ts';
 import { careful, endless, forgetful, lazy, liveLab, throwing } from './live-lab.ts';
 
 const SCENARIO: Opening = { kind: 'scenario', id: 'one-add' };
@@ -252,6 +254,13 @@ describe('the run of a failed test', () => {
     expect(desk.fork('a').laws[0]?.status).toBe('broken');
   });
 
+  it('has the seed that repeats the test, not that of its cluster', async () => {
+    const desk = await Desk.open({ ...FAILED, id: 'A1', seed: 7 });
+    const { trace } = readTrace(desk.host.branches[0]?.text ?? '');
+    expect(trace?.header.seed).not.toBe('7');
+    expect(trace && seedWords(trace.header)).toBe('seed 7');
+  });
+
   it('has the events of the report if the code has thrown', async () => {
     const desk = await Desk.open(FAILED, throwing, doubled);
     const { trace } = readTrace(desk.host.branches[0]?.text ?? '');
@@ -268,6 +277,57 @@ describe('the run of a failed test', () => {
     expect(await (await Desk.open(FAILED, forgetful, doubled)).say(save)).toMatchObject([
       { tone: 'word' },
     ]);
+  });
+
+  it('says when it is saved why the broken rule is not checked', async () => {
+    const lab = { ...liveLab(forgetful), laterParts: ['A'] };
+    const failure: unknown = await lab.tests[0]
+      ?.run(forgetful, { seed: 1, runs: 100 })
+      .catch((error: unknown) => error);
+    const scene = failure instanceof LabFailure ? failure.counterexample?.scene : undefined;
+    const host = new LiveHost(lab, () => undefined);
+    await host.open({ ...FAILED, id: 'A1', case: scene });
+    const answers: ServerWord[] = [];
+    await host.hear({ say: 'save', fork: 'a', name: 'x' }, (word) => answers.push(word));
+    expect(answers).toMatchObject([
+      {
+        tone: 'problem',
+        text: expect.stringMatching(/"a request is added once" is not checked, because .* part A/),
+      },
+    ]);
+  });
+
+  it('says whether its test still fails after a change of the code', async () => {
+    const twice = labTest({
+      ...about,
+      run: async (code) => {
+        const cluster = code.cluster({ nodes, network: { delayMs: 5, duplicateProbability: 1 } });
+        cluster.request('c1', { kind: 'add' });
+        await cluster.runFor(20);
+        cluster.expect(cluster.outputs().length === 1, 's1 did not add exactly once');
+        const second = code.cluster({ nodes });
+        second.request('c1', { kind: 'add' });
+        await second.runFor(1);
+        second.expect(second.sent().length > 0, 'c1 sent nothing');
+      },
+    });
+    const desk = await Desk.open(FAILED, forgetful, twice);
+    expect(desk.fork('a').outcome).toBeUndefined();
+    desk.lab.change(lazy);
+    await settled(desk);
+    expect(desk.fork('a').outcome).toMatch(/^A2 fails now, but not in this run: c1 sent nothing/);
+    desk.lab.change(careful);
+    await settled(desk);
+    expect(desk.fork('a').outcome).toMatch(/^This run of A2 passes/);
+  });
+
+  it('has the same link in every session, so that the link opens once and at its event', async () => {
+    const desk = await Desk.open({ ...FAILED, case: 1 }, forgetful, doubled);
+    await desk.choose('a', 2, { do: 'fork' });
+    const other = await Desk.open(SCENARIO, forgetful, doubled);
+    for (let visit = 0; visit < 2; visit++) await other.say({ say: 'hello', link: desk.host.link });
+    expect(other.forks).toHaveLength(2);
+    expect(other.host.link).toBe(desk.host.link);
   });
 
   it('has a link to the same forks after the mistake is mended', async () => {
@@ -358,6 +418,22 @@ describe('the laws of the lab', () => {
       /^Not within 8 steps after #3: .*states/,
     );
     expect(right.forks).toHaveLength(1);
+  });
+
+  it('have an answer that is true only of the forks and the code that were searched', async () => {
+    const desk = await Desk.open(SCENARIO);
+    await desk.say({ say: 'ask', fork: 'a', n: 3 });
+    await desk.choose('a', 2, { do: 'fork' });
+    const answer = desk.last('answer');
+    const answered = (): string[] =>
+      desk.forks
+        .map(({ id }) => id)
+        .filter((id) => answer?.say === 'answer' && isAnswerFor(answer, id, desk.host.link));
+    expect(answered()).toEqual(['a', 'b']);
+    desk.lab.change(careful);
+    await settled(desk);
+    expect(answered()).toEqual([]);
+    expect(desk.fork('b').label).toBe('tries to break: a request is added once');
   });
 
   it('can be asked no more once it is broken', async () => {
@@ -564,4 +640,11 @@ it('a session is saved as a file that can be run again', async () => {
 it.each(['1!counter', '1!counter!aaaa'])('the cut link %s is called damaged', async (link) => {
   const desk = await Desk.open(SCENARIO);
   expect(JSON.stringify(await desk.say({ say: 'hello', link }))).toContain('link is damaged');
+});
+
+it('a fresh cluster has the nodes and the seed of the one that the session began with', async () => {
+  const desk = await Desk.open(BY_HAND);
+  await desk.say({ say: 'begin' });
+  expect(desk.fork('b').fingerprint).toBe(desk.fork('a').fingerprint);
+  expect((await desk.pending('b', 3)).nodes).toHaveLength(3);
 });

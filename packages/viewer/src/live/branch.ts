@@ -5,6 +5,7 @@ import {
   type LawStatus,
   ManualRun,
   type ManualSpec,
+  type Origin as TraceOrigin,
   type Subject,
   traceAbout,
   withFindings,
@@ -26,6 +27,8 @@ export interface Beginning {
   readonly isFixed?: boolean;
   readonly story?: ForkView['story'];
   readonly game?: Game | undefined;
+  /** The test whose run the branch repeats, for the header of its trace. */
+  readonly test?: TraceOrigin | undefined;
 }
 
 export interface Origin {
@@ -45,7 +48,8 @@ export class Branch {
   readonly #writer: TraceWriter;
   #text = '';
   #misfit: string | undefined;
-  #isMarked = false;
+  #marked: Opened['violation'];
+  #outcome: Opened['outcome'];
   #error: Opened['error'];
   #opened = 0;
   #left: readonly SessionChoice[] = [];
@@ -57,7 +61,7 @@ export class Branch {
         this.#text += chunk;
       },
     };
-    this.#writer = new TraceWriter(sink, traceAbout(subject));
+    this.#writer = new TraceWriter(sink, traceAbout(subject, beginning.test));
     this.run = new ManualRun(subject, beginning.spec, { laws, writer: this.#writer });
   }
 
@@ -105,20 +109,28 @@ export class Branch {
    * Records the violation that ended a test or a scenario. Viewers open the trace at its event. It replaces the marks of broken laws,
    * which would repeat it or lead away from it.
    */
-  mark({ violation, error }: Opened): void {
+  mark({ violation, error, outcome }: Opened): void {
+    this.#outcome = outcome;
     this.#error = error;
     if (violation === undefined) return;
     this.#text = this.text.replace(/(?<=\n)\{"violation":[^\n]*\n/g, '');
     // An error has ended the trace, and no line may follow the end.
     if (this.run.end?.kind === 'code') this.#text = withFindings(this.#text, violation);
     else this.#writer.violation(violation);
-    this.#isMarked = true;
+    this.#marked = violation;
+  }
+
+  /** The law that the test or scenario saw broken, if the session does not check it. */
+  get uncheckedLaw(): LawStatus | undefined {
+    return this.run.laws.find(
+      ({ law, notAsked }) => notAsked !== undefined && law.rule === this.#marked?.rule,
+    );
   }
 
   /** Whether the run failed by a check that only its test or scenario makes. */
   get hasFailedWithoutLaw(): boolean {
     return (
-      this.#isMarked &&
+      this.#marked !== undefined &&
       !this.isOver &&
       this.run.laws.every(({ violation }) => violation === undefined)
     );
@@ -234,6 +246,7 @@ export class Branch {
       ...(game === undefined ? {} : { game: { goal: game.goal, ...game.score(cluster) } }),
       ...(game?.editors === undefined ? {} : { editors: editorsView(game.editors, cluster) }),
       ...(this.#misfit === undefined ? {} : { misfit: this.#misfit }),
+      ...(this.#outcome === undefined ? {} : { outcome: this.#outcome }),
       story,
     };
   }

@@ -166,7 +166,8 @@ const openingSchema = z.discriminatedUnion('kind', [
 
 function readOpening(text: string): Opening {
   if (text.startsWith('s')) return { kind: 'scenario', id: text.slice(1) };
-  const read = openingSchema.safeParse(unpack(text.slice(1)));
-  if (read.success) return read.data;
+  const opening = unpack(text.slice(1));
+  // A parsed opening has its fields in another order, and would give another link.
+  if (openingSchema.safeParse(opening).success) return opening as Opening;
   throw new LinkRefused(DAMAGED);
 }

@@ -151,16 +151,17 @@ export class LiveHost {
         const where = await this.#lab.save(word.name, `${JSON.stringify(saved, null, 2)}\n`);
         reply(
           branch.hasFailedWithoutLaw
-            ? { say: 'told', tone: 'problem', text: `${where} ${PASSES}` }
+            ? { say: 'told', tone: 'problem', text: `${where} ${whyItPasses(branch)}` }
             : { say: 'told', tone: 'word', text: where },
         );
         return;
       }
       case 'begin': {
         const { scenario, nodes, seed } = word;
+        const known = (nodes ?? seed) === undefined ? this.#tree.firstCluster : undefined;
         const branch = await this.open(
           scenario === undefined
-            ? await freshCluster(this.#lab, this.#tree.subject, { nodes, seed })
+            ? (known ?? (await freshCluster(this.#lab, this.#tree.subject, { nodes, seed })))
             : { kind: 'scenario', id: scenario, ...(seed === undefined ? {} : { seed }) },
         );
         this.#tellBranch(branch, 0);
@@ -211,6 +212,7 @@ export class LiveHost {
   async #ask(fork: string, n: number, rule: string | undefined, reply: Reply): Promise<void> {
     if (this.#search !== undefined) throw new RangeError('one question at a time: stop the other');
     const from = this.#tree.branch(fork);
+    const searched = { from: from.id, codeHash: this.#tree.subject.codeHash };
     const run = this.#tree.runUpTo(from, n);
     const laws = run.laws
       .filter((status) => isAskable(status) && (rule ?? status.law.rule) === status.law.rule)
@@ -245,14 +247,15 @@ export class LiveHost {
     if (answer === undefined || this.#isClosed) return;
     const text = answerText(answer, { n, laws, bounds, isOutOfTime });
     if (answer.kind === 'holds') {
-      this.#tellAll({ say: 'answer', verdict: 'holds', text });
+      this.#tellAll({ say: 'answer', verdict: 'holds', text, ...searched });
       return;
     }
-    const broken = answer.law?.rule ?? 'the code fails';
-    const branch = this.#tree.fork(from, n, `breaks: ${broken}`);
+    // The label has to stay true after the code is mended.
+    const aim = answer.law === undefined ? ' the code' : `: ${answer.law.rule}`;
+    const branch = this.#tree.fork(from, n, `tries to break${aim}`);
     branch.repeat(answer.choices);
     this.#add(branch);
-    this.#tellAll({ say: 'answer', verdict: 'breaks', text, fork: branch.id });
+    this.#tellAll({ say: 'answer', verdict: 'breaks', text, ...searched, fork: branch.id });
     reply({ say: 'go', fork: branch.id, n: branch.events });
   }
 
@@ -321,6 +324,11 @@ export class LiveHost {
   }
 }
 
-const PASSES =
-  'But it will not catch this failure: it checks only the rules under "Must hold", and this run breaks none.';
+/** Says why a saved session passes although its test or scenario has failed. */
+function whyItPasses({ uncheckedLaw: unchecked }: Branch): string {
+  return unchecked?.notAsked === undefined
+    ? 'But it will not catch this failure: it checks only the rules under "Must hold", and this run breaks none.'
+    : `But it does not catch this failure now: the rule "${unchecked.law.rule}" is not checked, because ${unchecked.notAsked}.`;
+}
+
 const WAITS = 'It has to wait: its node is paused or busy, or its link is held.';

@@ -7,6 +7,11 @@ export function isPartOf(link: string, other: string): boolean {
   return whole === part || whole.startsWith(`${part}!`) || whole.startsWith(`${part}~`);
 }
 
+/** The beginning of the hash of the code that a link was made with. */
+export function codeHashIn(link: string): string {
+  return link.split('!')[2] ?? '';
+}
+
 function withoutCodeHash(link: string): string {
   return link.split('!').toSpliced(2, 1).join('!');
 }

@@ -2,6 +2,7 @@ import {
   type Game,
   LabFailure,
   type ManualSpec,
+  type Origin,
   type Outline,
   outlineOf,
   reportFailure,
@@ -24,6 +25,10 @@ export interface Opened {
   readonly story: ForkView['story'];
   /** The game that begins where the run ends. */
   readonly game?: Game;
+  /** The test that it comes from, with the seed that repeats that test. */
+  readonly test?: Origin;
+  /** What became of the test, if it no longer fails in this run. */
+  readonly outcome?: string;
   /** The violation that ended it. */
   readonly violation?: TraceViolation;
   /** The error of the code that ended it. Only a report finds the line of an endless loop. */
@@ -67,11 +72,13 @@ export async function testOutline(
   if (test === undefined) throw new RangeError(`there is no test ${id}`);
   if (test.kind === 'exhaustive') throw new NotRepeatable(`a search chose the events of ${id}`);
   let failure: LabFailure | undefined;
+  let hasPassed = false;
   const outline = await outlineOf(
     subject,
     async (watched) => {
       try {
         await test.run(watched, { seed, runs: 1, case: scene, shrink: false });
+        hasPassed = true;
       } catch (thrown) {
         if (thrown instanceof LabFailure) failure = thrown;
         throw thrown;
@@ -84,9 +91,19 @@ export async function testOutline(
       cause: error,
     });
   });
-  const opened = { outline, label: `${id}: ${test.title}`, story: [] };
+  const drawn = scene === undefined ? {} : { case: scene };
+  const origin: Origin = { kind: 'test', test: id, seed, ...drawn, cluster };
+  const opened = { outline, label: `${id}: ${test.title}`, story: [], test: origin };
+  if (hasPassed) {
+    const outcome = `This run of ${id} passes with the present code. Run the test to check the rest of it.`;
+    return { ...opened, outcome };
+  }
+  if (failure === undefined) return opened;
   // Since the trace was recorded, the code may have changed, and may now fail in another cluster of the test.
-  if (failure === undefined || failure.cluster !== (cluster ?? 0)) return opened;
+  if (failure.cluster !== (cluster ?? 0)) {
+    const { sentence } = failure.violation;
+    return { ...opened, outcome: `${id} fails now, but not in this run: ${sentence}` };
+  }
   let trace = '';
   const onTrace = (text: string): void => {
     trace = text;

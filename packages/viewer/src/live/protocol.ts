@@ -113,6 +113,8 @@ export interface ForkView {
   readonly editors?: EditorsView;
   /** Why the fork's remaining choices are impossible after a change of the code. */
   readonly misfit?: string;
+  /** What became of a failed test, if it no longer fails in this run. */
+  readonly outcome?: string;
   readonly story: readonly { readonly say: string; readonly n?: number }[];
 }
 
@@ -208,5 +210,9 @@ export type ServerWord =
       readonly say: 'answer';
       readonly verdict: 'breaks' | 'holds';
       readonly text: string;
+      /** The fork that the search began in, and the code that it ran. */
+      readonly from: string;
+      readonly codeHash: string;
+      /** The fork with the run that the search found. */
       readonly fork?: string;
     };

@@ -49,6 +49,11 @@ export class RunTree {
     return writeTree(this.#entries(), { lab, codeHash });
   }
 
+  /** The first fresh cluster that was opened. */
+  get firstCluster(): Opening | undefined {
+    return this.#openings.values().find(({ kind }) => kind === 'cluster');
+  }
+
   /** Finds a branch. @throws {RangeError} if no branch has this id */
   branch(id: string): Branch {
     const branch = this.#branches.find((one) => one.id === id);
@@ -209,10 +214,10 @@ export class RunTree {
       opening.kind === 'scenario'
         ? await scenarioOutline(this.#lab, subject, opening)
         : await testOutline(this.#lab, subject, opening);
-    const { outline, label, story, game } = opened;
+    const { outline, label, story, game, test } = opened;
     const { spec } = outline;
     // A game goes on where its run ends.
-    const begun = { id, label, spec, isFixed: game === undefined, story, game };
+    const begun = { id, label, spec, isFixed: game === undefined, story, game, test };
     const branch = new Branch(subject, this.#laws, begun);
     branch.run.follow(outline);
     // An outline lacks the choices of a test's own scheduler. The violation would then mark an event of another run.

@@ -131,20 +131,17 @@ function isJson(text: string): boolean {
 }
 
 function Cut({ live }: { readonly live: LiveSession }) {
-  const some = useSignal<readonly string[]>([]);
+  const some = live.toCutOff.value;
   const nodes = live.pending.value?.nodes ?? [];
   if (nodes.length < 2) return null;
   return (
     <div class="act-row" role="group" aria-label="Network">
-      <button
-        type="button"
-        onClick={() => cutOff(live, some.value.length > 0 ? some.value : [nodes[0]?.id ?? ''])}
-      >
+      <button type="button" onClick={() => cutOff(live)}>
         Cut off <kbd>i p</kbd>
       </button>
       <span class="cut-nodes">
-        {nodes.map(({ id }, at) => {
-          const isIn = some.value.includes(id) || (some.value.length === 0 && at === 0);
+        {nodes.map(({ id }) => {
+          const isIn = some.includes(id);
           return (
             <button
               type="button"
@@ -152,8 +149,11 @@ function Cut({ live }: { readonly live: LiveSession }) {
               class="cut-toggle"
               aria-pressed={isIn}
               onClick={() => {
-                const now = some.value.length === 0 ? [nodes[0]?.id ?? ''] : some.value;
-                some.value = isIn ? now.filter((one) => one !== id) : [...now, id];
+                // The first click replaces the suggestion, or confirms it.
+                const chosen = live.chosenNodes.value.filter((one) => some.includes(one));
+                live.chosenNodes.value = chosen.includes(id)
+                  ? chosen.filter((one) => one !== id)
+                  : [...chosen, id];
               }}
             >
               {id}

@@ -53,19 +53,14 @@ export function liveActions(live: LiveSession, { navigation }: OpenRun): Actions
       if (up === undefined) return showNote(live, 'every node is up already');
       live.choose({ do: 'fault', fault: { kind: 'restart', atMs: 0, node: up } });
     },
-    'inject-cut': () => {
-      const message = chosenOf('message');
-      const { nodes = [] } = live.pending.peek() ?? {};
-      const alone = message?.from ?? navigation.event.peek()?.node ?? nodes[0]?.id;
-      if (alone === undefined || alone === '') return;
-      cutOff(live, [alone]);
-    },
+    'inject-cut': () => cutOff(live),
     'inject-heal': () => live.choose({ do: 'fault', fault: { kind: 'heal', atMs: 0 } }),
   };
 }
 
-/** Cuts some nodes off from all others. */
-export function cutOff(live: LiveSession, some: readonly string[]): void {
+/** Cuts the marked nodes off from all others. */
+export function cutOff(live: LiveSession): void {
+  const some = live.toCutOff.peek();
   const { nodes = [] } = live.pending.peek() ?? {};
   const others = nodes.map(({ id }) => id).filter((id) => !some.includes(id));
   if (some.length === 0 || others.length === 0) {

@@ -53,6 +53,11 @@ export function LiveNote({ live }: { readonly live: LiveSession }) {
       )}
       {fork?.game !== undefined && <GameNote game={fork.game} isPlayer={live.mayAct} />}
       {fork?.editors !== undefined && <EditorsPanel live={live} editors={fork.editors} />}
+      {fork?.outcome !== undefined && (
+        <div class="live-note" role="status">
+          <p>{fork.outcome}</p>
+        </div>
+      )}
       {fork?.misfit !== undefined && (
         <div class="live-note problem" role="alert">
           <p>

@@ -10,6 +10,7 @@ import type {
   PendingView,
   ServerWord,
 } from '../../live/protocol.ts';
+import { type Answer, isAnswerFor } from '../../live/answer.ts';
 import { isPartOf } from '../../live/link-parts.ts';
 import { ForkTree } from '../../model/forks.ts';
 import type { PageLink } from '../../model/link.ts';
@@ -19,7 +20,6 @@ import type { OpenRun } from '../session/open-run.ts';
 import { EditorQueue } from './editor-queue.ts';
 
 export type SessionWord = Extract<ServerWord, { say: 'session' }>;
-type Answer = Extract<ServerWord, { say: 'answer' }>;
 
 /** A message for the reader, shown until it is closed. */
 export interface Note {
@@ -42,10 +42,12 @@ export class LiveSession {
   readonly pending = signal<PendingList | undefined>(undefined);
   /** The pending event that buttons and keys act on, by its name. */
   readonly chosenName = signal<string | undefined>(undefined);
+  /** The nodes that the reader has chosen to cut off. */
+  readonly chosenNodes = signal<readonly string[]>([]);
   readonly asking = signal<{ readonly states: number; readonly depth: number } | undefined>(
     undefined,
   );
-  readonly answer = signal<Answer | undefined>(undefined);
+  readonly #answer = signal<Answer | undefined>(undefined);
   readonly note = signal<Note | undefined>(undefined);
   readonly isLost = signal(false);
   readonly editorQueue = new EditorQueue((word) => this.#say(word));
@@ -53,6 +55,11 @@ export class LiveSession {
   readonly fork = computed<ForkView | undefined>(() => {
     const id = this.#open.runs.fork.value?.id;
     return this.forks.value.find((one) => one.id === id);
+  });
+  /** The result of the latest search, while its fork is shown and the code is the same. */
+  readonly answer = computed(() => {
+    const { value: answer } = this.#answer;
+    return answer && isAnswerFor(answer, this.fork.value?.id, this.link.value) ? answer : undefined;
   });
   /** The session began with a fresh cluster, not with a recorded run. */
   readonly isByHand = computed(() => this.forks.value[0]?.isFixed === false);
@@ -65,6 +72,17 @@ export class LiveSession {
   readonly chosen = computed<PendingView | undefined>(() => {
     const events = this.pending.value?.events ?? [];
     return events.find((one) => nameOf(one) === this.chosenName.value) ?? events[0];
+  });
+  /** The nodes that the button and the key cut off: the chosen ones, else the sender of a message, else the node at the cursor. */
+  readonly toCutOff = computed<readonly string[]>(() => {
+    const { nodes = [], events = [] } = this.pending.value ?? {};
+    const ids = nodes.map(({ id }) => id);
+    const chosen = this.chosenNodes.value.filter((id) => ids.includes(id));
+    if (chosen.length > 0) return chosen;
+    const message = [this.chosen.value, ...events].find((one) => one?.kind === 'message');
+    return [message?.from, this.#open.navigation.event.value?.node, ...ids]
+      .filter((id): id is string => id !== undefined && ids.includes(id))
+      .slice(0, 1);
   });
   /** The sentences of the run's story. A fork has those up to the event after which it began. */
   readonly story = computed(() => {
@@ -144,7 +162,7 @@ export class LiveSession {
         return;
       case 'answer':
         this.asking.value = undefined;
-        this.answer.value = word;
+        this.#answer.value = word;
         return;
       default:
     }
@@ -174,7 +192,7 @@ export class LiveSession {
     const fork = this.fork.peek();
     if (fork === undefined) return;
     batch(() => {
-      this.answer.value = undefined;
+      this.#answer.value = undefined;
       this.note.value = undefined;
       this.asking.value = { states: 0, depth: 0 };
     });
