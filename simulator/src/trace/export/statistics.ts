@@ -36,7 +36,7 @@ export interface OperationFigures {
   readonly answered: number;
   /** Requests that reached no node, because it was down. */
   readonly refused: number;
-  /** The time from the first request to the first answer, in virtual ms. */
+  /** The time from the first request to the first answer, in virtual ms. An answer counts also if its client has given up. */
   readonly latencyMs?: Percentiles;
   /**
    * The number of messages sent because of an operation: in its own event, and in all later events that
