@@ -164,6 +164,12 @@ it('blames no repeated message for an event whose mistake the test has named', a
   expect(result?.failure?.text).not.toContain('did again');
 });
 
+it('blames no handler for a node that its message never reached', async () => {
+  const result = await resultOf('crdts', 'gossip-to-two-fixed-peers', 'A14');
+  expect(result?.failure?.violation.sentence).toContain('it got no message');
+  expect(result?.failure?.text).not.toContain('Its handler changed no field');
+});
+
 describe('the events of a stall whose cause the test knows', () => {
   it('leave out innocent nodes of the goal, and requests that went down with their node', async () => {
     const failure = (await resultOf('raft', 'stands-with-an-empty-log', 'D7'))?.failure;

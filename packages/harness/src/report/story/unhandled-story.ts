@@ -1,6 +1,7 @@
 import type { Trace, TraceEvent } from '@netsplit/simulator';
 import type { Contract } from '../../contract/contract.ts';
 import type { Violation } from '../../contract/violation.ts';
+import { nodesIn } from '../words/named.ts';
 import { printedIn } from './printed.ts';
 import { awaitedIn } from '../stall/stall.ts';
 import { type Story, told } from './story.ts';
@@ -28,7 +29,21 @@ export function withUnhandled(
   if (violation.kind !== 'expectation' && violation.kind !== 'invariant') return story;
   const found = story.conclusion === undefined ? unhandledIn(trace, [], ownRoles) : undefined;
   if (found === undefined || found.events[0].n > (story.until ?? 0)) return story;
+  if (violation.advice !== undefined && missesNamedNode(found, violation.sentence, trace))
+    return story;
   return { ...including(found.events[0], story, trace), conclusion: found.conclusion };
+}
+
+/** Whether a sentence is about a node that has the idle handler too, and got none of its messages. The others may have had no news. */
+function missesNamedNode({ events }: Unhandled, sentence: string, trace: Trace): boolean {
+  const [named] = nodesIn(sentence, trace);
+  const roleOf = (node?: string): string | undefined =>
+    trace.header.nodes.find(({ id }) => id === node)?.role;
+  return (
+    events[0].kind === 'message' &&
+    roleOf(named) === roleOf(events[0].node) &&
+    events.every(({ node }) => node !== named)
+  );
 }
 
 /** Adds an event and its cause to a story. */
