@@ -2,9 +2,10 @@
 
 import { answeredUnderLoad, type LabTest, type Subject } from '@netsplit/harness';
 import type { PrimaryBackup } from '../../contract.ts';
-import { MASTER, PING_EVERY_MS, VIEW_SERVICE } from '../../given.ts';
+import { MASTER, PING_EVERY_MS, ROUND_TRIP_MS, VIEW_SERVICE } from '../../given.ts';
 import { explained } from '../causes/explained.ts';
 import { noRetryWithoutServer } from '../causes/unknown-server.ts';
+import { lostQueuedCommand } from '../causes/queued-command.ts';
 import { overtakenRequest } from '../causes/stall-advice.ts';
 import { chainOf, reachChain } from '../chain.ts';
 import { ANSWER_WITHIN_MS, answerTo, done, put, Workers } from '../clients.ts';
@@ -45,6 +46,16 @@ function expectAnswerFromQueue(cluster: Service): Promise<void> {
   return expectAnswerUnderLoad(cluster, 'It came while another one was open', QUEUE_EVERY_MS);
 }
 
+/** The first attempt for a request is lost, which c1 takes from its queue when it has answered the one before. */
+async function expectRetryFromQueue(cluster: Service): Promise<void> {
+  await done(cluster, 'c1', put('x', 'a'));
+  cluster.request('c1', put('y', 'a'));
+  const queued = cluster.request('c1', put('z', 'a'));
+  const atMs = cluster.nowMs + 1;
+  cluster.inject({ kind: 'rule', atMs, from: 'c1', verdict: 'drop', forMs: 2 * ROUND_TRIP_MS });
+  await answerTo(cluster, queued, ', which has waited in its queue');
+}
+
 /** c1 waits for the only server, and gets each message of the view service or master twice. */
 async function expectNoFlood(cluster: Service, from: string): Promise<void> {
   cutOff(cluster, 's1');
@@ -77,6 +88,7 @@ const ofPrimary = example({
     await reachView(cluster, 's2', null, 's1 has crashed');
     await expectAnswerUnderLoad(cluster, 's2 has taken the place of s1');
     await expectAnswerFromQueue(await withReadyBackup(subject, { clients: 1 }));
+    await expectRetryFromQueue(await withReadyBackup(subject, { clients: 1 }));
   },
 });
 
@@ -144,6 +156,7 @@ const ofChain = example({
     cluster.heal();
     await expectAnswerUnderLoad(cluster, 's2 has taken the place of s1');
     await expectAnswerFromQueue(await chainOf(subject, { servers: 2, clients: 1 }));
+    await expectRetryFromQueue(await chainOf(subject, { servers: 2, clients: 1 }));
   },
 });
 
@@ -163,7 +176,10 @@ const ofRegister = example({
 
 /** The tests of this file, by part. */
 export const progress: Readonly<Record<'B' | 'C' | 'D', readonly LabTest[]>> = {
-  B: [...explained([ofPrimary], overtakenRequest, noRetryWithoutServer), manyClients],
-  C: explained([ofChain], overtakenRequest, noRetryWithoutServer),
+  B: [
+    ...explained([ofPrimary], lostQueuedCommand, overtakenRequest, noRetryWithoutServer),
+    manyClients,
+  ],
+  C: explained([ofChain], lostQueuedCommand, overtakenRequest, noRetryWithoutServer),
   D: explained([ofRegister], overtakenRequest),
 };

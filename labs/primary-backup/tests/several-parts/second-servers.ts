@@ -3,7 +3,7 @@
 import { explainedTest, type Violation } from '@netsplit/harness';
 import { MASTER, PING_EVERY_MS } from '../../given.ts';
 import type { Finding } from '../causes/explained.ts';
-import { append, done, expectValue, get, put } from '../clients.ts';
+import { answerTo, append, done, expectValue, get, put } from '../clients.ts';
 import { withReadyBackup } from '../copy.ts';
 import { expectLinearizable } from '../history.ts';
 import { both, pairOfB, pairOfC } from '../pair.ts';
@@ -16,13 +16,19 @@ const noOtherBackup = example({
   title: 'a write that waits for a crashed backup is answered in the view without a backup',
   reading: pairOfB.reading,
   guide:
-    'No confirmation will come. When the primary learns of a view without a backup, it finishes the commands that wait.',
+    'No confirmation will come. When the primary learns of a view without a backup, it finishes all commands that wait, not only the first.',
   run: async (subject) => {
     const cluster = await both(pairOfB, subject, 1);
     await done(cluster, 'c1', put('x', 'a'));
     cluster.crash('s2');
     await done(cluster, 'c1', append('x', 'b'), ': s2 has crashed, and s1 can serve alone');
     await expectValue(cluster, 'c1', 'x', 'ab', 'c1 appended b to a, once');
+
+    const busy = await both(pairOfB, subject, 2);
+    busy.crash('s2');
+    const writes = ['c1', 'c2'].map((client) => busy.request(client, put(client, 'a')));
+    for (const write of writes)
+      await answerTo(busy, write, ': two writes waited for s2, and s1 can serve alone');
   },
 });
 
