@@ -23,6 +23,24 @@ test.each<[string, string, Edit[], RegExp]>([
     /lacks number.*three fields side by side/,
   ],
   [
+    'A1',
+    'a life that is drawn for each ping',
+    [['server.ts', 'private ping(): void {', '$& this.life = this.random.float();']],
+    /life in the pings of s1 goes up and down.*once, in onStart/,
+  ],
+  [
+    'A1',
+    'a second ping that is taken for one of an earlier life',
+    [
+      [
+        'view-service.ts',
+        'startedAtMs < (this.heard.get(from)?.startedAtMs ?? 0)',
+        'startedAtMs <= (this.heard.get(from)?.startedAtMs ?? -1)',
+      ],
+    ],
+    /v1 has sent nothing to s1 since #\d+.*returns early/,
+  ],
+  [
     'A7',
     'a restart that only counts for the primary',
     [
@@ -41,6 +59,33 @@ test.each<[string, string, Edit[], RegExp]>([
     /sent 50 messages to v1 in 100 intervals/,
   ],
   [
+    'B1',
+    'a second call of perform',
+    [
+      [
+        'server.ts',
+        'this.state.answered.set(client, answered);',
+        'this.state.answered.set(client, { number, result: perform(this.state.store, command) });',
+      ],
+    ],
+    /x ← x \+ b took effect twice.*Call perform once/,
+  ],
+  [
+    'B2',
+    'a timer that outlasts the last request',
+    [
+      ['client.ts', "this.cancelTimer('retry');", ''],
+      ['client.ts', 'override onTimer(): void {', '$& this.waiting[0]!.command.key.trim();'],
+    ],
+    /c1 answered its last open request.*Cancel the timer/,
+  ],
+  [
+    'B5',
+    'a new number for each retry',
+    [['client.ts', 'override onTimer(): void {', '$& this.number += 1;']],
+    /attempts of c1 for x ← x \+ b differ.*only when it has the answer/,
+  ],
+  [
     'B7',
     'one last answer for all clients',
     [
@@ -48,6 +93,57 @@ test.each<[string, string, Edit[], RegExp]>([
       ['server.ts', 'answered.set(client,', "answered.set('all',"],
     ],
     /the answer that c1 got at #\d+.*under the name of each client/,
+  ],
+  [
+    'B9',
+    'an answer that goes to the sender of the confirmation',
+    [
+      ...CHECKS_ON_ARRIVAL,
+      [
+        'server.ts',
+        'this.send(first.client,',
+        'this.send(this.view.backup?.server ?? first.client,',
+      ],
+    ],
+    /s1 sent nothing to c1 until.*not to the sender of the confirmation/,
+  ],
+  [
+    'B9',
+    'request ids that are compared as numbers of commands',
+    [
+      [
+        'client.ts',
+        'const { id: client, number } = this;',
+        'const [client, number] = [this.id, first.id];',
+      ],
+      ['client.ts', 'message.number === this.number', 'message.number === this.waiting[0]?.id'],
+    ],
+    /'r10' comes before 'r9'/,
+  ],
+  [
+    'B23',
+    'a timer that is cancelled after the next command is sent',
+    [
+      [
+        'client.ts',
+        "this.cancelTimer('retry');\n      this.ask();",
+        "this.ask(); this.cancelTimer('retry');",
+      ],
+    ],
+    /c1 sent its next command at #\d+.*cancelTimer comes before/,
+  ],
+  [
+    'B33',
+    'a primary that finishes only the first command that waits',
+    [
+      [
+        'server.ts',
+        '    this.ping();\n    this.goOn();',
+        'this.ping(); if (this.view.backup !== null) this.goOn();',
+      ],
+      ['server.ts', '...this.perform(first) });\n', '$& if (this.view.backup !== null)'],
+    ],
+    /finishes all commands that wait/,
   ],
   [
     'B64',

@@ -4,6 +4,7 @@ import type { Violation } from '@netsplit/harness';
 import { DEAD_AFTER_MS, VIEW_SERVICE } from '../../given.ts';
 import type { Service } from '../service-types.ts';
 import type { Finding } from './explained.ts';
+import { redrawnLife, unansweredPings } from './first-pings.ts';
 import { Traffic } from './traffic.ts';
 
 /** Finds a first view that stays, although the view service hears an idle server. */
@@ -17,10 +18,14 @@ export function noSecondView(cluster: Service, violation: Violation): Finding | 
     .delivered(({ node, from }) => node === VIEW_SERVICE && from !== primary)
     .at(-1);
   if (ping === undefined || !new Traffic(cluster).isRecent(ping)) return undefined;
+  const sentence = `${VIEW_SERVICE} hears the idle ${ping.from} (#${ping.event})`;
+  const advice = `The second view needs three things in ViewService. A ping of ${primary} with the number ${number} counts as its acknowledgement. ${primary} counts as alive, and not as restarted: each ping renews its time. And the search for an idle server finds ${ping.from}. Follow #${ping.event} through your code to see which one is missing.`;
+  const clue = redrawnLife(cluster, primary) ?? unansweredPings(cluster, primary);
+  if (clue === undefined) return { sentence, at: ping, advice };
   return {
-    sentence: `${VIEW_SERVICE} hears the idle ${ping.from} (#${ping.event})`,
+    sentence: `${sentence}. ${clue.sentence}`,
     at: ping,
-    advice: `The second view needs three things in ViewService. A ping of ${primary} with the number ${number} counts as its acknowledgement. ${primary} counts as alive, and not as restarted: each ping renews its time. And the search for an idle server finds ${ping.from}. Follow #${ping.event} through your code to see which one is missing.`,
+    advice: `${clue.advice} ${advice}`,
   };
 }
 

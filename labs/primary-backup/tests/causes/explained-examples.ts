@@ -1,6 +1,6 @@
 // The examples that most mistakes fail first, with the explanations that fit their part.
 
-import { explained as explainedWithRules, explainedTest } from '@netsplit/harness';
+import { explained as explainedWithRules, explainedStops, explainedTest } from '@netsplit/harness';
 import { chainPlaces } from '../part-c/chain-places.ts';
 import { quickRestarts } from '../part-c/quick-restarts.ts';
 import { missingFields } from './fields-of-a-view.ts';
@@ -12,6 +12,8 @@ import { lostWithTheMiddle, repeatedAppend } from './chain-writes.ts';
 import { overlookedValue } from './overlooked-value.ts';
 import { copyOfNoState, unsentValues } from './unsent-state.ts';
 import { noSecondView, overlookedIdleServer, ownBackup, silentBackup } from './choice-of-backup.ts';
+import { answerOnlyToARetry, changingAttempts, requestIdAsNumber } from './client-attempts.ts';
+import { timerWithoutARequest } from './idle-timer.ts';
 import { clientWithAPart } from './client-with-a-part.ts';
 import { earlyMaster } from './early-master.ts';
 import { valueOfAnotherWrite } from './foreign-answers.ts';
@@ -61,13 +63,16 @@ export const explainedA = explained(
 export const explainedB = explained(
   [
     ...explainedWithRules(
-      partB,
+      explainedStops(partB, timerWithoutARequest),
       clientWithAPart,
       timeAsDelay,
       inTests(['B10'], stuckNumbers),
       inTests(['B1'], noServerAsked),
       inTests(['B2'], copyWithoutOutput),
+      inTests(['B5'], changingAttempts),
       inTests(['B7'], answerOfAnotherClient),
+      inTests(['B9'], answerOnlyToARetry),
+      inTests(['B9'], requestIdAsNumber),
     ),
     lostState,
   ],
@@ -81,7 +86,12 @@ export const explainedB = explained(
 
 export const explainedC = explained(
   [
-    ...explainedWithRules(partC, clientWithAPart, timeAsDelay, inTests(['C1'], noServerAsked)),
+    ...explainedWithRules(
+      explainedStops(partC, timerWithoutARequest),
+      clientWithAPart,
+      timeAsDelay,
+      inTests(['C1'], noServerAsked),
+    ),
     ...chainPlaces,
     ...secondServers.C,
   ],

@@ -44,6 +44,9 @@ export function firstWrongAnswer(cluster: Service, { kind }: Violation): Finding
         const advice = `Nobody has written ${request.key}, and that answer is the value of another key. A server keeps each key apart, and a client keeps no value or answer from one command to the next.`;
         return { sentence, at: answer, advice };
       }
+      const doubled = doubledAppend(cluster, before, right, response?.result);
+      if (doubled !== undefined)
+        return { ...doubled, sentence: `${sentence}. ${doubled.sentence}`, at: answer };
       const missed = request.kind === 'get' ? missedWrite(cluster, before, answer) : undefined;
       if (missed !== undefined) return { ...missed, sentence: `${sentence}. ${missed.sentence}` };
       const isOld = before?.node === node && before.response.result === response?.result;
@@ -52,6 +55,22 @@ export function firstWrongAnswer(cluster: Service, { kind }: Violation): Finding
     before = answer;
   }
   return undefined;
+}
+
+/** Finds an append that got the right answer, although the next answer shows its value once more. */
+function doubledAppend(
+  cluster: Service,
+  before: RespondedAct<PrimaryBackup> | undefined,
+  right: string,
+  result: string | undefined,
+): Finding | undefined {
+  const { request } = cluster.operations.find(({ id }) => id === before?.id) ?? {};
+  if (request?.kind !== 'append' || result !== right + request.value) return undefined;
+  return {
+    sentence: `${told(request)} took effect twice, and its answer at #${before?.event} shows it once`,
+    advice:
+      'Each call of perform changes the store. Call perform once for a command, and keep its result for the answer and for a retry.',
+  };
 }
 
 /** Part D. Leads from a read that misses the write before it to the event in which a server should have kept that write. */
@@ -160,7 +179,7 @@ export function wayOfTheAnswer(cluster: Service, violation: Violation): Finding 
 }
 
 /** The messages since `after` of which each caused the next, and the last one caused the event. */
-function hopsTo(
+export function hopsTo(
   cluster: Service,
   event: number,
   after: number,
