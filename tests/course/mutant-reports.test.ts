@@ -170,6 +170,12 @@ it('blames no handler for a node that its message never reached', async () => {
   expect(result?.failure?.text).not.toContain('Its handler changed no field');
 });
 
+it('names the cancelled timer of a request that had waited in a queue', async () => {
+  const failure = (await resultOf('primary-backup', 'cancels-the-next-timer', 'B11'))?.failure;
+  expect(failure?.conclusion).toMatch(/cancelled its timer in the handler that set it/);
+  expect(failure?.advice).toMatch(/^A cancelTimer after setTimer/);
+});
+
 describe('the events of a stall whose cause the test knows', () => {
   it('leave out innocent nodes of the goal, and requests that went down with their node', async () => {
     const failure = (await resultOf('raft', 'stands-with-an-empty-log', 'D7'))?.failure;

@@ -91,7 +91,7 @@ test('a timer that does nothing is named, also when the timers are used up', asy
 });
 
 test('a timer that "allows" holds back is not said to do nothing', async () => {
-  const allows = ({ kind }) => kind !== 'timer';
+  const allows: Exploration['allows'] = ({ kind }) => kind !== 'timer';
   const failure = await failureOf(Greeter, { timers: 0, faults: { drops: 2 }, allows });
   expect(failure?.advice).toMatch(/is still set, and may not fire/);
 });
