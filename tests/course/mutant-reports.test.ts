@@ -176,6 +176,13 @@ it('names the cancelled timer of a request that had waited in a queue', async ()
   expect(failure?.advice).toMatch(/^A cancelTimer after setTimer/);
 });
 
+it('names the request that a client gave up, not the later one that waits behind it', async () => {
+  const failure = (await resultOf('first-contact', 'gives-up-after-five-minutes', 'C2'))?.failure;
+  expect(failure?.conclusion).toMatch(
+    /^c1's last ask for r1 was lost.* did not set its timer again/,
+  );
+});
+
 describe('the events of a stall whose cause the test knows', () => {
   it('leave out innocent nodes of the goal, and requests that went down with their node', async () => {
     const failure = (await resultOf('raft', 'stands-with-an-empty-log', 'D7'))?.failure;

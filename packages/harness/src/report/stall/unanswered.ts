@@ -74,7 +74,7 @@ export function whyUnanswered(
     unheard(asked, own, trace) ??
     (hasNoTimer
       ? (lostReply(asked, own, trace) ?? lastWord(asked, own, trace))
-      : patient(asked, own, { trace, withinMs }))
+      : (abandoned(asked, own, trace) ?? patient(asked, own, { trace, withinMs })))
   );
 }
 
@@ -184,6 +184,32 @@ function lostReply(asked: Asked, own: readonly TraceEvent[], trace: Trace): Stal
     at: end ?? lost.event,
     events: [asked, last, lost.event],
     conclusion: `${last.node}'s ${nameOf(lost.message)} to ${node} was lost${placeOf(lost)}, and ${node} ${so}`,
+    advice,
+  };
+}
+
+/** Explains a request whose own timer has ended after a lost attempt, while the node keeps timers for other things. */
+function abandoned(asked: Asked, own: readonly TraceEvent[], trace: Trace): Stall | undefined {
+  const followers = followersOf(asked, trace);
+  const ofRequest = own.filter(({ n }) => followers.has(n));
+  const [last, attempt] = [ofRequest.at(-1), ofRequest.findLast(hasSent)];
+  const lost = attempt && lossOf(attempt, trace);
+  if (last?.kind !== 'timer' || timersSetIn(last).length > 0 || lost === undefined)
+    return undefined;
+  const { names, areKnown } = retryTimersOf(asked, trace);
+  // Another timer may have taken over the retries.
+  const isSentLater = own
+    .filter(({ n }) => n > last.n)
+    .flatMap(messagesOf)
+    .some((message) => holds(message, asked.id) || holds(message, asked.request));
+  if (!areKnown || !names.includes(last.timer) || isSentLater) return undefined;
+  const { end, said, advice } = retryTimerOf(asked, own, trace);
+  // Other requests may use a timer of the same name.
+  if (end !== last) return undefined;
+  return {
+    at: last,
+    events: [asked, lost.event],
+    conclusion: `${asked.node}'s last ${nameOf(lost.message)} for ${requestIn(asked, trace)} was lost${placeOf(lost)}, and ${asked.node} ${said}`,
     advice,
   };
 }
