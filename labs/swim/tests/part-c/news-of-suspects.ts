@@ -16,6 +16,7 @@ import {
   sentSince,
   tell,
 } from '../puppets.ts';
+import { keepOtherWork } from './other-work.ts';
 
 /** The count is the same with one member less. */
 const SIZE = 10;
@@ -31,6 +32,7 @@ export const newsOfSuspects = labTest<Swim>({
     await passOnAfterAnAck(subject);
     await believeASuspect(subject);
     await refuteInTurn(subject);
+    await keepOtherWork(subject);
   },
 });
 
@@ -102,5 +104,14 @@ async function refuteInTurn(subject: Subject<Swim>): Promise<void> {
     `m1 had passed on its own refutation several times when it heard ${MOST_UPDATES} new updates (#${heard.event}). Its next ack to m3 carries the refutation again, and leaves out ${inWords(waiting)}`,
     ack,
     'Your own refutation has a count like any other update, and the lowest counts go first. The refutations of the others are just as urgent.',
+  );
+  const times = spreadRounds(SIZE);
+  for (let ping = 0; ping < 2 * times; ping++) await tell(cluster, [], 'm3');
+  const carriers = sentSince(cluster, { event: 0 }).filter((act) => carries(act, refutation));
+  cluster.expect(
+    carriers.length >= times,
+    `m1 refuted a suspicion, and then heard ${MOST_UPDATES} new updates (#${heard.event}). It passed its refutation on ${howOften(carriers.length)} instead of ${times} times`,
+    carriers.at(-1) ?? heard,
+    'Keep your own refutation in your news until spreadRounds(n) messages have carried it, like any other update. If it finds no room in a message, it waits.',
   );
 }
