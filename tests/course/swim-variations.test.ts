@@ -215,6 +215,17 @@ const ALLOWED: readonly (readonly [name: string, ids: string, edits: readonly Ed
     [['believer.ts', READ_SENDER, RECORD_SENDER]],
   ],
   [
+    'a new name spreads only from the `from` of its messages',
+    'D20',
+    [
+      [
+        'believer.ts',
+        "this.output('believes',",
+        "if (member !== this.id && member === this.name() && state === 'alive' && incarnation === 0) this.rumours.delete(this.id); $&",
+      ],
+    ],
+  ],
+  [
     'a departure is passed on at once, in pings of its own',
     'D21',
     [

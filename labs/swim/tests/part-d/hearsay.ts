@@ -54,6 +54,8 @@ const RUMOURS = [
   ['m3#3', 'left', 0, true],
   ['m3#4', 'left', 0, true],
   ['m3#5', 'alive', 0, true],
+  ['m3#5', 'suspect', 2, true],
+  ['m3#5', 'left', 0, true],
 ] as const;
 
 async function followTheLives(subject: Subject<Swim>): Promise<void> {

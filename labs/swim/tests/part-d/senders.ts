@@ -1,6 +1,7 @@
 import { labTest, type Subject } from '@netsplit/harness';
 import type { Swim } from '../../contract.ts';
 import { amongPuppets, carries, expectBelief, news, sentSince, tell } from '../puppets.ts';
+import { spreadANewName } from './spread-name.ts';
 
 export const senders = labTest<Swim>({
   id: 'D20',
@@ -11,10 +12,11 @@ export const senders = labTest<Swim>({
   run: async (subject) => {
     await passOnASender(subject);
     await hearAnEarlierLife(subject);
+    await spreadANewName(subject);
   },
 });
 
-/** The ping says it in an update, too: the handout does not ask to pass on a bare `from`. */
+/** The ping says it in an update, too: a member that spreads its own names need not pass on a bare `from`. */
 async function passOnASender(subject: Subject<Swim>): Promise<void> {
   const cluster = await amongPuppets(subject, 4);
   const arrival = news('m3#2', 'alive');
