@@ -1,7 +1,7 @@
 import { labTest, type Subject } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Swim } from '../../contract.ts';
-import { MOST_UPDATES, identity, nodeOf, spreadRounds } from '../../given.ts';
+import { MOST_UPDATES, identity, nodeOf, spreadRounds, type State } from '../../given.ts';
 import { untilLeft } from './departure.ts';
 import {
   beliefs,
@@ -141,7 +141,7 @@ function adviceOnAsking(cluster: Group, how: Return, later: number): string {
     return "Draw the receiver of each 'hello' anew from this.peers. The members that you know will not do: after a restart you know none.";
   if (later > 0 || sentSince(cluster, { event: 0 }, 'hello').length > 0)
     return "Send 'hello' again in each period. Only a 'welcome' ends that: another message does not tell you of the whole group.";
-  return `Ask for the group after ${how === 'restarted' ? 'a restart' : "a 'join', too"}. In each period send 'hello' to a peer drawn at random, until a 'welcome' comes.`;
+  return `Ask for the group after ${how === 'restarted' ? 'a restart' : "a 'join', too, even if you still know members"}. In each period send 'hello' to a peer drawn at random, until a 'welcome' comes.`;
 }
 
 /** Fails the test if m1 doubts this puppet because of a ping from before its `join`. */
@@ -210,6 +210,21 @@ async function keepAllTurns(subject: Subject<Swim>): Promise<void> {
   });
 }
 
+/** The advice for a welcome with so many updates that lacks a node in this state. */
+function adviceOnListing(node: NodeId, state: State | undefined, updates = 0): string {
+  const all = "A 'welcome' has an update for every member that you know of";
+  // A welcome without the two members that departed may have this length, too.
+  const limit =
+    updates === MOST_UPDATES
+      ? ` This one has exactly ${MOST_UPDATES} updates: MOST_UPDATES does not limit a 'welcome'.`
+      : '';
+  if (node === 'm1')
+    return `${all}, yourself included. Your table of the others may lack you.${limit}`;
+  if (state === 'confirmed' || state === 'left')
+    return `${all}. The members that failed or left belong in it, too.${limit}`;
+  return `${all}, also if you never had news of it or spread that news no more.${limit}`;
+}
+
 async function welcomeAnother(subject: Subject<Swim>): Promise<void> {
   const cluster = await amongPuppets(subject, 9);
   cluster.crash('m4');
@@ -238,7 +253,7 @@ async function welcomeAnother(subject: Subject<Swim>): Promise<void> {
       `m1 believes ${inWords(held)}, and its welcome ${listed === undefined ? `does not list ${node}` : `says ${inWords(listed)}`}`,
       welcome,
       listed === undefined
-        ? `${advice} The members that failed or left belong in it, too.`
+        ? adviceOnListing(node, held?.state, welcome?.message.updates.length)
         : "A 'welcome' lists each member with the state and the incarnation that you believe now. That holds for yourself, too: a refutation has raised your incarnation.",
     );
   }

@@ -132,11 +132,28 @@ async function leaveBeforeTheWelcome(subject: Subject<Swim>): Promise<void> {
 async function leaveTwice(subject: Subject<Swim>): Promise<void> {
   const cluster = await amongPuppets(subject, SIZE);
   const { leave: first } = await welcomeALeaver(cluster);
-  await untilLeft(cluster);
-  await untilLeft(cluster, first);
+  const second = cluster.request('m1', { kind: 'leave' });
+  const mostPeriods = 3 * spreadRounds(SIZE);
+  for (let period = 0; period < mostPeriods && !(first.answered && second.answered); period++) {
+    await tell(cluster, []);
+    await cluster.runFor(periods(1));
+  }
+  const [other, open] = first.answered ? [first, second] : [second, first];
+  cluster.expect(
+    open.answered,
+    `m1 was asked to leave (${first.id}), and again during its departure (${second.id}). After ${mostPeriods} periods it has answered ${other.answered ? `${other.id}, but not ${open.id}` : 'neither'}`,
+    open,
+    "Each 'leave' gets an answer of its own. Keep a list of the open requests: in a single field, the second replaces the first. The second begins no new departure. Answer all of them when the departure ends.",
+  );
   const last = cluster.request('m1', { kind: 'leave' });
   await expectDeaf(cluster);
-  await untilLeft(cluster, last);
+  await cluster.runFor(periods(last.answered ? 0 : mostPeriods));
+  cluster.expect(
+    last.answered,
+    `m1 had left, and was asked to leave again (${last.id}). It has not answered within ${mostPeriods} periods`,
+    last,
+    "A member that has left answers a 'leave' at once. Its timers have stopped, so no later event would answer it.",
+  );
   for (const { id } of cluster.operations) {
     const [, again] = cluster.responses((act) => act.id === id);
     cluster.expect(again === undefined, `m1 answered ${id} twice`, again);
