@@ -13,6 +13,7 @@ import {
 } from '../commit-rules.ts';
 import { answered, ends } from '../run.ts';
 import { splitText } from '../several-parts/punctuation.ts';
+import { keepsAnOutputYes } from './unsynced-yes.ts';
 import {
   keepsUnusualTexts,
   lostEmptyChange,
@@ -68,6 +69,7 @@ const test = labTest<Transactions>({
     );
 
     await keepsUnusualTexts(subject);
+    await keepsAnOutputYes(subject);
   },
 });
 
