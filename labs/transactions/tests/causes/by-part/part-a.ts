@@ -6,6 +6,7 @@ import { earlyAbort } from '../early-abort.ts';
 import { groundlessAbort } from '../groundless-abort.ts';
 import { hastyAnswer } from '../hasty-answer.ts';
 import { hiddenYes } from '../hidden-yes.ts';
+import { silentCoordinator } from '../silent-coordinator.ts';
 import { silentRecord } from '../silent-record.ts';
 import { rewrittenAtStart } from '../spoiled-record.ts';
 import { stalledCommit } from '../stalled-commit.ts';
@@ -32,6 +33,7 @@ export const explainedA: readonly LabTest[] = [
     partA,
     groundlessAbort,
     silentRecord,
+    silentCoordinator,
     stalledCommit,
     earlyAbort,
     changedNo,
