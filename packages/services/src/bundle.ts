@@ -2,7 +2,9 @@ import { build, type BuildFailure, type Plugin, transform } from 'esbuild';
 import { existsSync, readFileSync } from 'node:fs';
 import { builtinModules } from 'node:module';
 import { basename, dirname, join, resolve } from 'node:path';
+import { withAwaitedReturns, withOwnHelpers, withoutOldErrors } from './corrections.ts';
 import { fileNames } from './file-names.ts';
+import { HELPERS_MODULE } from './world/syntax/helpers.ts';
 
 /** The code of a service and all that it imports, as one script. */
 export interface Bundle {
@@ -32,6 +34,8 @@ const ENTRY = 'netsplit-entry.js';
 
 /** The name that holds the replacements of global names. */
 const GIVEN = '$netsplit';
+
+const HELPERS = `${GIVEN}(${JSON.stringify(HELPERS_MODULE)})`;
 
 /** Replaces `Array.fromAsync`, whose promises are not those of the simulation. */
 const FROM_ASYNC = `async function $fromAsync(items, map, self) {
@@ -78,7 +82,8 @@ export async function bundleService(file: string, names: readonly string[]): Pro
       outfile: `${path}.bundle.js`,
       plugins: [builtins, fileNames(path)],
     });
-    const bundled = outputFiles[0]?.text ?? '';
+    // A comment with its name begins each file.
+    const bundled = withOwnHelpers(outputFiles[0]?.text ?? '', /^\/\/ /m, HELPERS);
     const end = bundled.lastIndexOf('//# sourceMappingURL=');
     const helper = bundled.includes('Array.fromAsync') ? FROM_ASYNC : '';
     const { code, map } = await transform(
@@ -92,7 +97,9 @@ export async function bundleService(file: string, names: readonly string[]): Pro
         supported: { 'async-await': false, 'async-generator': false, 'for-await': false },
       },
     );
-    const script = `(($globals, ${GIVEN}) => { 'use strict'; const { ${names.join(', ')} } = $globals; ${corrected(code)}\nreturn $main(); })`;
+    const own = withOwnHelpers(code, /^const \$main = /m, HELPERS);
+    const corrected = withAwaitedReturns(withoutOldErrors(own));
+    const script = `(($globals, ${GIVEN}) => { 'use strict'; const { ${names.join(', ')} } = $globals; ${corrected}\nreturn $main(); })`;
     return { script, map };
   } catch (error) {
     const { errors } = error as Partial<BuildFailure>;
@@ -111,22 +118,6 @@ function declaresSideEffects(folder: string): boolean {
   const file = join(folder, 'package.json');
   if (existsSync(file)) return /"sideEffects"\s*:/.test(readFileSync(file, 'utf8'));
   return dirname(folder) !== folder && declaresSideEffects(dirname(folder));
-}
-
-/** Corrects four places in which esbuild's generators differ from async functions. No line moves, so the source map holds. */
-function corrected(code: string): string {
-  return code
-    // After a `break`, an `await` in a generator's `finally` would skip the rest of that block.
-    .replace(/(resume\d*\(k\d* === "return")( \? k\d* : "next", (v\d*)\[1\])/, '$1 && $3[1]$2')
-    // Calls of `next` share three variables, so a third call would resume a generator that still waits.
-    .replace(/\((k\d*)(, call\d*, wait\d*, clear\d*)\)( => it\d*\[\1\] = \(x\d*)\)/, '($1)$3$2)')
-    // `await using` ends a generator.
-    .replace(/method\d*\("return"\), (it\d*);/, '$1[Symbol.asyncDispose] = () => $1.return(), $&')
-    // A `for await` in an outer loop would throw the error of an earlier round again.
-    .replaceAll(
-      /, (more\d*), (temp\d*), (error\d*); \1 = !/g,
-      ', $1 = false, $2, $3 = void 0; $1 = !',
-    );
 }
 
 /** Takes modules of Node.js from the service's world. */

@@ -1,6 +1,6 @@
 import { SourceMap, type SourceMapPayload } from 'node:module';
 import { relative, resolve } from 'node:path';
-import { unwatchedColumn } from './watched-loops.ts';
+import { mappedColumn } from './added-code.ts';
 
 const BUNDLE = '.bundle.js';
 
@@ -55,7 +55,7 @@ export class Places {
       map: new SourceMap(JSON.parse(this.#map) as SourceMapPayload),
     };
     const { lines, map } = this.#parsed;
-    const entry = map.findEntry(row, unwatchedColumn(lines[row] ?? '', column));
+    const entry = map.findEntry(row, mappedColumn(lines[row] ?? '', column));
     if (!('originalSource' in entry) || entry.originalSource.startsWith('netsplit'))
       return undefined;
     const file = relative(process.cwd(), resolve(this.filename, '..', entry.originalSource));

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Service } from '../src/index.ts';
 import { FETCH_CLASSES } from './habits/fetch-classes.ts';
+import { GENERATORS } from './habits/generators.ts';
 import { PRELUDE } from './habits/habit.ts';
 import { HTTP } from './habits/http.ts';
 import { MODULES } from './habits/modules.ts';
@@ -9,7 +10,15 @@ import { SOCKETS } from './habits/sockets.ts';
 import { WAITING } from './habits/waiting.ts';
 import { running, serviceOf } from './service-in.ts';
 
-const HABITS = [...HTTP, ...FETCH_CLASSES, ...MODULES, ...PACING, ...SOCKETS, ...WAITING];
+const HABITS = [
+  ...HTTP,
+  ...FETCH_CLASSES,
+  ...GENERATORS,
+  ...MODULES,
+  ...PACING,
+  ...SOCKETS,
+  ...WAITING,
+];
 
 /** One bundle serves all tests. */
 let service: Service | undefined;

@@ -61,7 +61,6 @@ test.each([
     `let n = 0; { await using _ = { [Symbol.asyncDispose]: async () => (n = await sleep(5, 1)) }; } return n;`,
     1,
   ],
-  [`new AsyncDisposableStack();`, 'NotSimulated'],
   [
     `await sleep(50); return parseInt(randomUUIDv7().replace('-', '').slice(0, 12), 16) === Date.now();`,
     true,
@@ -116,6 +115,18 @@ test('a printed error names the lines of the service, and no others', async () =
 
 test.each([
   ['a failed fetch', `await fetch('http://localhost:81/');`, /:2:7$/, /fetch failed.*ECONNREFUSED/],
+  [
+    'the result of an async generator',
+    `await (async function* () { return JSON.parse('['); })().next();`,
+    /:2:41$/,
+    /JSON/,
+  ],
+  [
+    'a loop over a promise',
+    `for await (const _ of Promise.resolve([]));`,
+    /:2:\d+$/,
+    /a promise is not async iterable/,
+  ],
   ['the head of a loop', `for (const one of JSON.parse('[')) console.log(one);`, /:2:24$/, /JSON/],
 ])('the report of an error in %s has its place and its cause', async (_, code, place, cause) => {
   const service = await serviceOf(`await null;\n${code}`);

@@ -23,6 +23,8 @@ import { NotSimulated, SimulatedPromise } from './promise.ts';
 import { mathWith } from './random.ts';
 import { ServerResponse } from './http/server-response.ts';
 import { AbortController, abortSignalOn, EventTarget } from './signals.ts';
+import { AsyncDisposableStack } from './syntax/async-disposable-stack.ts';
+import { HELPERS, HELPERS_MODULE } from './syntax/helpers.ts';
 import { Timers } from './timers.ts';
 
 type Callback = (...args: unknown[]) => unknown;
@@ -61,6 +63,7 @@ export class World {
   }
 
   module(name: string): unknown {
+    if (name === HELPERS_MODULE) return HELPERS;
     return name === 'here' ? { here: this.here } : moduleFor(name, this);
   }
 
@@ -115,7 +118,7 @@ function globalsOf(
     process: processOf(context, launch),
     navigator: NAVIGATOR,
     console: consoleOf(launch.print),
-    AsyncDisposableStack: refused('AsyncDisposableStack'),
+    AsyncDisposableStack,
     WebSocket: refused('WebSocket'),
     Worker: refused('Worker'),
     BroadcastChannel: refused('BroadcastChannel'),
