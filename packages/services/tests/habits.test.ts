@@ -3,6 +3,7 @@ import type { Service } from '../src/index.ts';
 import { FETCH_CLASSES } from './habits/fetch-classes.ts';
 import { GENERATORS } from './habits/generators.ts';
 import { PRELUDE } from './habits/habit.ts';
+import { HEADERS } from './habits/headers.ts';
 import { HTTP } from './habits/http.ts';
 import { MODULES } from './habits/modules.ts';
 import { PACING } from './habits/pacing.ts';
@@ -14,6 +15,7 @@ const HABITS = [
   ...HTTP,
   ...FETCH_CLASSES,
   ...GENERATORS,
+  ...HEADERS,
   ...MODULES,
   ...PACING,
   ...SOCKETS,

@@ -3,6 +3,7 @@ import { brotliDecompressSync, inflateRawSync, unzipSync } from 'node:zlib';
 import { bytesOf } from '../http/body.ts';
 import { BodyStream } from './body-stream.ts';
 import { contentOf, WithBody } from './fetch-body.ts';
+import { copyOfHeaders, fetchedHeaders } from './fetched-headers.ts';
 import type { HttpResponse } from '../http/http-data.ts';
 
 const WITHOUT_BODY = new Set([204, 205, 304]);
@@ -62,7 +63,14 @@ export class Response extends WithBody {
 
   clone(): Response {
     const { status, statusText, url, redirected, type } = this;
-    const head = { status, statusText, url, redirected, type, headers: new Headers(this.headers) };
+    const head = {
+      status,
+      statusText,
+      url,
+      redirected,
+      type,
+      headers: copyOfHeaders(this.headers),
+    };
     return new Response(this.bodyOfClone(), undefined, head);
   }
 }
@@ -99,7 +107,7 @@ export function fetched(
     statusText,
     // They are slow to make, and most callers do not read them.
     get headers() {
-      return (headers ??= new Headers({ ...length, ...message.headers }));
+      return (headers ??= fetchedHeaders({ ...length, ...message.headers }));
     },
     url,
     redirected,

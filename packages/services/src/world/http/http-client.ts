@@ -201,7 +201,7 @@ export function requestsOver(client: HttpClient, timers: Timers): object {
       const request = {
         method: this.method,
         path: this.path,
-        headers: { ...(this.#asksToClose && { connection: 'close' }), ...this.getHeaders() },
+        headers: { ...(this.#asksToClose && { connection: 'close' }), ...this.headerTexts },
         ...(this.#arrives(content) && content),
       };
       this.reusedSocket = client.hasIdle(this.#url);

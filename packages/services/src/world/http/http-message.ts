@@ -1,5 +1,6 @@
 import { STATUS_CODES } from 'node:http';
 import { bytesOf } from './body.ts';
+import { cookiesIn } from './cookies.ts';
 import type { HttpRequest, HttpResponse } from './http-data.ts';
 import type { HttpSocket } from './http-socket.ts';
 import { jobs } from '../jobs.ts';
@@ -13,7 +14,7 @@ export class IncomingMessage extends Readable {
   readonly httpVersionMajor = 1;
   readonly httpVersionMinor = 1;
   readonly complete = true;
-  readonly headers: Readonly<Record<string, string>>;
+  readonly headers: Readonly<Record<string, string | string[]>>;
   readonly method: string | undefined;
   readonly url: string | undefined;
   readonly statusCode: number | undefined;
@@ -43,7 +44,9 @@ export class IncomingMessage extends Readable {
 
   /** The names are in lower case. */
   get rawHeaders(): string[] {
-    return Object.entries(this.headers).flat();
+    return Object.entries(this.headers).flatMap(([name, values]) =>
+      [values].flat().flatMap((value) => [name, value]),
+    );
   }
 
   get connection() {
@@ -105,9 +108,12 @@ function methodOf({ method, body }: HttpRequest): string {
 }
 
 /** Reads headers in any form that Node.js accepts. Returns them by their names in lower case. */
-function headersOf(given: unknown): Record<string, string> {
+function headersOf(given: unknown): Record<string, string | string[]> {
   return Object.fromEntries(
-    headerPairs(given).map(([name, value]) => [String(name).toLowerCase(), String(value)]),
+    headerPairs(given).map(([spelling, value]) => {
+      const name = String(spelling).toLowerCase();
+      return [name, name === 'set-cookie' ? cookiesIn(String(value)) : String(value)];
+    }),
   );
 }
 

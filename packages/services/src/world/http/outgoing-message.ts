@@ -13,7 +13,7 @@ export abstract class OutgoingMessage extends EventEmitter {
   destroyed = false;
   headersSent = false;
   writableEnded = false;
-  readonly #headers: Record<string, string> = {};
+  readonly #headers: Record<string, unknown> = {};
   readonly #chunks: Buffer[] = [];
 
   protected abstract transmit(content: { readonly body?: Body }): void;
@@ -34,24 +34,50 @@ export abstract class OutgoingMessage extends EventEmitter {
     this.expectNoHeadersSent('set');
     validateHeaderName(name);
     validateHeaderValue(name, value as string);
-    this.#headers[name.toLowerCase()] = String(value);
+    this.#headers[name.toLowerCase()] = value;
     return this;
   }
 
   appendHeader(name: string, value: unknown): this {
     const earlier = this.getHeader(name);
-    return this.setHeader(name, earlier === undefined ? value : `${earlier}, ${String(value)}`);
+    return this.setHeader(name, earlier === undefined ? value : [earlier, value].flat());
+  }
+
+  setHeaders(headers: Headers | ReadonlyMap<string, unknown>): this {
+    this.setPairs([...headers]);
+    return this;
+  }
+
+  /** Replaces the earlier values of each name, and keeps all values that the list has for it. */
+  protected setPairs(pairs: readonly (readonly [string, unknown])[]): void {
+    const names = new Set<string>();
+    for (const [name, value] of pairs) {
+      const key = String(name).toLowerCase();
+      if (names.has(key)) this.appendHeader(name, value);
+      else this.setHeader(name, value);
+      names.add(key);
+    }
+  }
+
+  /** The headers as the receiver reads them. */
+  protected get headerTexts(): Readonly<Record<string, string>> {
+    return Object.fromEntries(
+      Object.entries(this.#headers).map(([name, value]) => [
+        name,
+        Array.isArray(value) ? value.join(name === 'cookie' ? '; ' : ', ') : String(value),
+      ]),
+    );
   }
 
   getHeaderNames(): string[] {
     return Object.keys(this.#headers);
   }
 
-  getHeader(name: string): string | undefined {
+  getHeader(name: string): unknown {
     return this.#headers[name.toLowerCase()];
   }
 
-  getHeaders(): Readonly<Record<string, string>> {
+  getHeaders(): Readonly<Record<string, unknown>> {
     return { ...this.#headers };
   }
 

@@ -32,8 +32,7 @@ export class ServerResponse extends OutgoingMessage {
         `Invalid status code: ${status}`,
         RangeError,
       );
-    const headers = headerPairs(rest.find((one) => typeof one === 'object'));
-    for (const [name, value] of headers) this.setHeader(name, value);
+    this.setPairs(headerPairs(rest.find((one) => typeof one === 'object')));
     this.statusCode = this.#sentStatus = code;
     this.headersSent = true;
     return this;
@@ -66,7 +65,7 @@ export class ServerResponse extends OutgoingMessage {
   protected transmit(content: Pick<HttpResponse, 'body'>): void {
     if (this.socket.destroyed) return;
     const status = this.#sentStatus;
-    const headers = this.getHeaders();
+    const headers = this.headerTexts;
     this.socket.off('close', this.#abandon);
     this.req.markAnswered();
     this.#answer({
