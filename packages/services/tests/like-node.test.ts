@@ -84,6 +84,8 @@ test.each([
   ],
   [`const date = new Date(); return isDeepStrictEqual(structuredClone(date), date);`, true],
   [`return navigator.hardwareConcurrency;`, 1],
+  [`(await import('node:stream')).Readable.from([1]);`, 'NotSimulated'],
+  [`new Response('a').textStream();`, 'NotSimulated'],
   [`navigator.locks;`, 'NotSimulated'],
 ])('%s', async (body, result) => {
   expect(await resultOf(body)).toBe(result);

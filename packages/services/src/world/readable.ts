@@ -5,6 +5,7 @@ import { codedError } from './coded-error.ts';
 import { jobs } from './jobs.ts';
 import { NotSimulated, SimulatedPromise } from './promise.ts';
 import { iteratorOf } from './steps.ts';
+import { type Awaiting, runAwaiting } from './syntax/awaiting.ts';
 
 interface Writable {
   write(chunk: unknown): unknown;
@@ -114,6 +115,20 @@ export abstract class Readable extends EventEmitter {
       next: () => SimulatedPromise.try(step),
       return: () => SimulatedPromise.try(leave),
     });
+  }
+
+  toArray(): SimulatedPromise<unknown[]> {
+    return new SimulatedPromise((resolve, reject) => runAwaiting(this.#collect(), resolve, reject));
+  }
+
+  *#collect(): Awaiting<unknown[]> {
+    const iterator = this[Symbol.asyncIterator]();
+    const chunks: unknown[] = [];
+    for (;;) {
+      const { done, value } = (yield iterator.next()) as IteratorResult<unknown, undefined>;
+      if (done === true) return chunks;
+      chunks.push(value);
+    }
   }
 
   /** Called when a `for await` is over. */

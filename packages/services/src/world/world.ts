@@ -23,6 +23,7 @@ import { NotSimulated, SimulatedPromise } from './promise.ts';
 import { mathWith } from './random.ts';
 import { ServerResponse } from './http/server-response.ts';
 import { AbortController, abortSignalOn, EventTarget } from './signals.ts';
+import { structuredClone } from './structured-clone.ts';
 import { AsyncDisposableStack } from './syntax/async-disposable-stack.ts';
 import { HELPERS, HELPERS_MODULE } from './syntax/helpers.ts';
 import { Timers } from './timers.ts';
@@ -108,6 +109,7 @@ function globalsOf(
     Temporal: 'Temporal' in globalThis ? temporalOn(() => context.now()) : undefined,
     performance: performanceOn(context),
     Math: mathWith(() => context.draw()),
+    structuredClone,
     crypto: crypto['webcrypto'],
     fetch: fetchOver(client, timers),
     Request,
@@ -160,6 +162,7 @@ export const GLOBAL_NAMES = [
   'Temporal',
   'performance',
   'Math',
+  'structuredClone',
   'crypto',
   'fetch',
   'Request',

@@ -111,4 +111,33 @@ export const MODULES: readonly Habit[] = [
     `await new Promise((resolve) => process.stdout.write('', resolve));`,
     [],
   ],
+  [
+    'a promised timer refuses a delay that is no number',
+    `for (const wait of [sleep('5'), sleep(null), every('5').next(), sleep()])
+       wait.then(see('waited'), (error) => seen.push(error.code === 'ERR_INVALID_ARG_TYPE'));
+     await sleep(20);`,
+    [true, true, true, 'waited'],
+  ],
+  [
+    'structuredClone refuses a promise that nobody awaited',
+    `const order = { items: new Map([[1, [Promise.resolve(5)]]]) }; order.self = order;
+     try { structuredClone(order); } catch (error) { return error.name; }`,
+    'DataCloneError',
+  ],
+  [
+    'captureRejections turns the rejection of a listener into an error event',
+    `class Bus extends EventEmitter { constructor() { super({ captureRejections: true }); } }
+     const bus = new Bus().on('error', (error) => seen.push(error));
+     bus.once('paid', async (id) => { await sleep(1); throw id; });
+     seen.push(bus.emit('paid', 7), bus.emit('paid', 8)); await sleep(20);
+     bus[events.captureRejectionSymbol] = (...args) => seen.push(args);
+     bus.on('sent', async () => { throw 'lost'; }).emit('sent', 9); await sleep(20);`,
+    [true, false, 7, ['lost', 'sent', 9]],
+  ],
+  [
+    'toArray collects a request',
+    `const url = await serve(async (request, response) => response.end(Buffer.concat(await request.toArray())));
+     return text(url, { method: 'POST', body: 'all' });`,
+    'all',
+  ],
 ];

@@ -35,6 +35,10 @@ export abstract class WithBody {
     throw new NotSimulated('blob()', 'use arrayBuffer()');
   }
 
+  textStream(): never {
+    throw new NotSimulated('textStream()', 'use text(), or for await on the body');
+  }
+
   formData(): never {
     throw new NotSimulated('formData()', 'use new URLSearchParams(await request.text())');
   }

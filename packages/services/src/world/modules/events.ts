@@ -2,12 +2,25 @@ import events, { type EventEmitter } from 'node:events';
 import { type Abortable, abortable } from '../abortable.ts';
 import { jobs } from '../jobs.ts';
 import type { SimulatedPromise } from '../promise.ts';
+import { captureRejections, warnOfLostRejections } from './capture-rejections.ts';
 import { Steps } from '../steps.ts';
 
 type Source = EventEmitter | EventTarget;
 
 /** `node:events` with the promises of the simulation. The module is the class itself. */
 export const eventsModule: typeof events = new Proxy(events, {
+  construct(target, args: [{ readonly captureRejections?: unknown }?], newTarget) {
+    const captures = args[0]?.captureRejections === true;
+    const emitter = Reflect.construct(target, captures ? [] : args, newTarget) as EventEmitter;
+    if (captures) captureRejections(emitter);
+    return emitter;
+  },
+  set(target, member, value, receiver) {
+    if (member !== 'captureRejections') return Reflect.set(target, member, value, receiver);
+    // The setting would reach all emitters of the test program.
+    if (value === true) warnOfLostRejections('captureRejections for all emitters');
+    return true;
+  },
   get(target, member): unknown {
     if (member === 'EventEmitter') return eventsModule;
     if (member === 'once') return once;

@@ -147,7 +147,13 @@ function absent(name: string): Members {
 
 function refusing(member: string, name: string): () => never {
   const [family = name] = name.split('/');
-  return function refused() {
+  function refused(): never {
     throw new NotSimulated(`${member} of node:${name}`, ADVICE[family]);
-  };
+  }
+  if (!/^(Readable|Writable|Duplex)$/.test(member)) return refused;
+  const makers = ['from', 'fromWeb', 'toWeb'].map((maker) => [
+    maker,
+    refusing(`${member}.${maker}`, name),
+  ]);
+  return Object.assign(refused, Object.fromEntries(makers) as Members);
 }

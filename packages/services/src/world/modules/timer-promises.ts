@@ -1,4 +1,7 @@
+import { inspect } from 'node:util';
 import { type Abortable, abortable } from '../abortable.ts';
+import { codedError } from '../coded-error.ts';
+import { SimulatedPromise } from '../promise.ts';
 import { iteratorOf, Steps } from '../steps.ts';
 import type { Timers } from '../timers.ts';
 
@@ -8,6 +11,7 @@ export function timerPromises(timers: Timers) {
     (kind: 'timeout' | 'immediate') =>
     (delayMs?: number, value?: unknown, options: Abortable = {}) =>
       abortable(options, (resolve) => {
+        expectDelay(delayMs);
         const timer = timers.set(kind, () => resolve(value), delayMs);
         return () => timer.close();
       });
@@ -19,10 +23,20 @@ export function timerPromises(timers: Timers) {
     let begun: Steps | undefined;
     const ticks = () =>
       (begun ??= new Steps((steps) => {
+        expectDelay(delayMs);
         const timer = timers.set('interval', () => steps.add(value), delayMs);
         return () => timer.close();
       }, options));
-    return iteratorOf({ next: () => ticks().next(), return: () => ticks().return() });
+    return iteratorOf({
+      next: () => {
+        try {
+          return ticks().next();
+        } catch (error) {
+          return SimulatedPromise.reject(error);
+        }
+      },
+      return: () => ticks().return(),
+    });
   };
   return {
     setTimeout: wait,
@@ -33,4 +47,12 @@ export function timerPromises(timers: Timers) {
       yield: waitImmediate,
     },
   };
+}
+
+/** The global `setTimeout` converts a text, such as a value of `process.env`. These timers do not. */
+function expectDelay(delayMs: unknown): void {
+  if (delayMs === undefined || typeof delayMs === 'number') return;
+  const received = delayMs === null ? 'null' : `type ${typeof delayMs} (${inspect(delayMs)})`;
+  const message = `The "delay" argument must be of type number. Received ${received}`;
+  throw codedError('ERR_INVALID_ARG_TYPE', message, TypeError);
 }
