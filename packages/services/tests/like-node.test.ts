@@ -100,6 +100,22 @@ test('a class that mentions itself keeps its name', async () => {
   expect(running(service, { count: 1 }).ask('n1', 'go')).toBe('Busy');
 });
 
+test('a package keeps its own helpers for async generators', async () => {
+  const service = await serviceOf(
+    `import { here } from '@netsplit/services/here';
+     import { compiled } from './package.js';
+     async function* own() { return compiled(); }
+     here.onRequest(async () => (await own().next()).value);`,
+    {},
+    {
+      'package.js': `var __await = (value) => value + 1;
+        var __asyncGenerator = (self, args, body) => __await(body().next().value);
+        export const compiled = () => __asyncGenerator(null, null, function* () { return 6; });`,
+    },
+  );
+  expect(running(service, { count: 1 }).ask('n1', 'go')).toBe(7);
+});
+
 test('a printed error names the lines of the service, and no others', async () => {
   const service = await serviceOf(`setTimeout(function lose() {
     console.error(Object.assign(new Error('lost\\n  at most once'), { code: 1 }));
