@@ -12,5 +12,6 @@
  * 8. In a service, four things fail as in Node.js: a body of DELETE or GET without a length, an unknown method such as `patch`, a `transfer-encoding` in `fetch`, and a connection beyond `maxConnections`. An unread body throws the reason of its abort. Runs of labs are unchanged.
  * 9. With `insideHandlers`, a search also keeps a copy of a message whose handler crashes, and crashes inside a restart `at once`. A counterexample is played with the search's `disk`, crashes inside `onStart`, and first draws. Outside of labs, a goal gets time for the backlog of a slow link. Runs of labs' tests are unchanged.
  * 10. In a service, a closed HTTP server keeps serving a busy connection, an agent without keep-alive sends `connection: close`, and `request.signal`, `debounce` and `throttle` work. Outside of labs, storms follow the cases of a property. Runs of labs are unchanged.
+ * 11. `using` in a loop throws no error of an earlier round. In a service, async generators take the turns of Node.js, cookies stay apart, and a promised timer refuses a text. Runs of the labs' references are unchanged.
  */
-export const SIMULATOR_REVISION = 10;
+export const SIMULATOR_REVISION = 11;

@@ -45,6 +45,8 @@ const OPTIONS = {
   write: false,
   format: 'iife',
   target: 'es2025',
+  // In a loop, esbuild's replacement for `using` throws the error of an earlier round again.
+  supported: { using: true },
   charset: 'utf8',
   logLevel: 'silent',
   tsconfigRaw: { compilerOptions: { target: 'ES2025', useDefineForClassFields: true } },

@@ -43,6 +43,12 @@ test.each([
     '(this.use(), this.n)',
     1,
   ],
+  [
+    '',
+    'failed: number[] = []; use(n: number) { for (const at of [1, 2]) try { using _ = null; if (at === n) throw at; } catch { this.failed.push(at); } }',
+    '(this.use(1), this.failed)',
+    [1],
+  ],
   ['const ALL = Object.freeze({ none: [] as const });', '', 'Object.isFrozen(ALL.none)', true],
   ['class Object {} const NONE = [] as const;', '', 'NONE', []],
   [
