@@ -5,8 +5,8 @@ import { unendedMove } from '../unended-move.ts';
 import { withProbes } from '../with-probes.ts';
 import { explainedG } from './part-g.ts';
 
-const PROBED: ReadonlySet<string> = new Set(['G3', 'G7', 'G13']);
-const WITH_MOVES: ReadonlySet<string> = new Set(['G6', 'G7', 'G13']);
+const PROBED: ReadonlySet<string> = new Set(['G3', 'G7', 'G8', 'G9', 'G13']);
+const WITH_MOVES: ReadonlySet<string> = new Set(['G6', 'G7', 'G8', 'G9', 'G13']);
 
 export const probedG: readonly LabTest[] = explainedG
   .map((test) => (PROBED.has(test.id) ? withProbes(test) : test))
