@@ -2,7 +2,6 @@
 
 import { keyText } from '@netsplit/checkers';
 import type { StallCause } from '@netsplit/harness';
-import { TimedScheduler } from '@netsplit/simulator';
 import type { Transactions } from '../../contract.ts';
 import { FIRST_CONFIGURATION, keysOf, shardOf } from '../../given.ts';
 import type { Asked, Run } from '../run.ts';
@@ -35,7 +34,7 @@ function newKeyBeside(key: string): string {
 }
 
 function isServed(cluster: Run, client: string, key: string): boolean {
-  const copy = cluster.fork(new TimedScheduler());
+  const copy = cluster.fork();
   const probe = copy.request(client, { kind: 'transact', steps: [{ kind: 'append', key }] });
   for (let ms = 0; ms < PROBE_MS && !probe.answered; ms += STEP_MS) copy.advance(STEP_MS);
   return probe.answered;

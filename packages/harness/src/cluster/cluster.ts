@@ -89,9 +89,10 @@ export interface Cluster<P extends Protocol = Protocol> {
   /**
    * A copy of the cluster at this moment, which runs on by itself. Its invariants first see all past acts. It is not recorded.
    *
+   * @param scheduler by default, events happen in the order of their times
    * @throws {Error} after a node failed
    */
-  fork(scheduler: Scheduler, invariants?: readonly Invariant<P>[]): Cluster<P>;
+  fork(scheduler?: Scheduler, invariants?: readonly Invariant<P>[]): Cluster<P>;
 
   /** Adds a fault to the plan. A fault whose time has passed strikes now. */
   inject(fault: Fault): void;

@@ -5,6 +5,7 @@ import {
   type NodeId,
   type PendingDescription,
   type Scheduler,
+  TimedScheduler,
   Simulation,
   type TraceWriter,
 } from '@netsplit/simulator';
@@ -254,7 +255,10 @@ export class HostedCluster<P extends Protocol = Protocol> implements Cluster<P> 
     this.#simulation.reseed(seed);
   }
 
-  fork(scheduler: Scheduler, invariants: readonly Invariant<P>[] = []): Cluster<P> {
+  fork(
+    scheduler: Scheduler = new TimedScheduler(),
+    invariants: readonly Invariant<P>[] = [],
+  ): Cluster<P> {
     const spec = { ...this.spec, scheduler, invariants };
     return new HostedCluster(spec, this.#hosting, { ordinal: this.#ordinal }, this);
   }
