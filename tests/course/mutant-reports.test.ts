@@ -1,7 +1,7 @@
 import { type FailureReport, type LabTest, loadSubject, runTests } from '@netsplit/harness';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { failuresWith } from './edited-reference.ts';
+import { type Edit, failuresWith } from './edited-reference.ts';
 
 const checks = new Map();
 const AS_DRAWN = { shrink: false };
@@ -180,6 +180,14 @@ it('names the request that a client gave up, not the later one that waits behind
   const failure = (await resultOf('first-contact', 'gives-up-after-five-minutes', 'C2'))?.failure;
   expect(failure?.conclusion).toMatch(
     /^c1's last ask for r1 was lost.* did not set its timer again/,
+  );
+});
+
+it('names a retry timer that fires and never sends', async () => {
+  const edit: Edit = ['index.ts', 'this.ask(Number(timer));', 'this.setTimer(timer, 50);'];
+  const [failure] = await failuresWith('first-contact', [edit], 'A2');
+  expect(failure?.conclusion).toMatch(
+    /timer 1 has fired \d+ times since, and never sent a message$/,
   );
 });
 

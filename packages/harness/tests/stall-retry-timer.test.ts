@@ -189,3 +189,18 @@ test.each([
     expect(report?.advice).toMatch(/^Let c1 wait longer than a whole attempt takes: 10 ms/);
   },
 );
+
+test('a timer that onTimer sets and then cancels is not said to be never set', async () => {
+  class Cancels extends Idle {
+    override setTimers(_number: number): void {
+      this.setTimer('retry', 20);
+    }
+    override onTimer(timer: string): void {
+      this.ask(1);
+      this.setTimer(timer, 20);
+      this.cancelTimer(timer);
+    }
+  }
+  const report = await reportOf(Cancels, 1);
+  expect(report?.conclusion).toMatch(/c1 cancelled its timer in the handler that set it/);
+});

@@ -94,7 +94,7 @@ export function whyLateRepliesFail(
   return {
     sentence: `${operation.node} asked again at #${retry.event}${change}. The reply to its first attempt came at #${at.event}, and it did not respond`,
     at,
-    advice: `A retry keeps the number of its request, and the reply to any attempt answers it, however late it comes. Follow #${at.event} through the client: it must not check the attempt or the age of a reply. A longer timer does not help, because a delay has no limit.`,
+    advice: `A retry keeps the number of its request, and the reply to any attempt answers it, however late it comes. Follow #${at.event} through the client: it must not have given the request up, and must not check the attempt or the age of a reply. A longer timer does not help, because a delay has no limit.`,
   };
 }
 

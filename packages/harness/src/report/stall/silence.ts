@@ -3,6 +3,7 @@ import { LastingFaults } from './lasting-faults.ts';
 import { lossOf } from '../events/loss.ts';
 import type { NodeTimers } from '../events/open-timers.ts';
 import { hasSent } from '../events/sent.ts';
+import { timersSetIn } from './retry-timers.ts';
 import type { Stall } from './stall-explanation.ts';
 
 /** A node counts as silent after this part of the time that the test waited. */
@@ -69,11 +70,27 @@ export function silentSince(
     return {
       at: event,
       events: [cause],
-      conclusion,
+      conclusion: `${conclusion}${muteTimerWords(cause, trace)}`,
       advice: `Only ${cause.node} can know that this ${nameOf(message)} may be lost. Let it send the message again until it is sure that ${to} has it.`,
     };
   }
   return undefined;
+}
+
+/** Tells of a timer that an event has set, and that has fired again and again without a message. Empty if there is none. */
+function muteTimerWords(cause: TraceEvent, { events }: Trace): string {
+  for (const timer of timersSetIn(cause)) {
+    const later = events.filter(
+      (event) =>
+        event.kind === 'timer' &&
+        event.n > cause.n &&
+        event.node === cause.node &&
+        event.timer === timer,
+    );
+    if (later.length > 1 && !later.some(hasSent))
+      return `. ${cause.node}'s timer ${timer} has fired ${later.length} times since, and never sent a message`;
+  }
+  return '';
 }
 
 /** A timer on which a node has sent messages, and which has gone on firing from one of its events to the end of the run. */

@@ -35,7 +35,9 @@ export function retryTimerOf(asked: Asked, own: readonly TraceEvent[], trace: Tr
   if (end === undefined) {
     return { said: 'has no timer that would send it again', advice: `Let ${node} ${SET_A_TIMER}` };
   }
-  const found = end === setter ? cancelledAtOnce(end) : timerEndAt(end, asked, { own, trace });
+  const found = setsAndCancels(end, names)
+    ? cancelledAtOnce(end)
+    : timerEndAt(end, asked, { own, trace });
   if (areKnown) return found;
   const name = endedIn(end);
   return {
@@ -43,6 +45,14 @@ export function retryTimerOf(asked: Asked, own: readonly TraceEvent[], trace: Tr
     said: found.said.replace('the timer for it', () => `its timer '${name}'`),
     advice: `${found.advice} If '${name}' is not meant for retries, the retry timer is missing: let ${node} ${SET_A_TIMER}`,
   };
+}
+
+function setsAndCancels({ effects }: TraceEvent, names: readonly string[]): boolean {
+  const placeOf = (act: 'timer' | 'cancel', name: string): number =>
+    effects.findLastIndex((effect) => effect.do === act && effect.name === name);
+  return names.some(
+    (name) => placeOf('timer', name) !== -1 && placeOf('cancel', name) > placeOf('timer', name),
+  );
 }
 
 function cancelledAtOnce(end: TraceEvent): TimerEnd {
