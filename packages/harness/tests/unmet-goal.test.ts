@@ -80,11 +80,13 @@ test.each([
 ])('code that does not retry, and %s, gets no such excuse', async (_, node, timers) => {
   const failure = await failureOf(node, { timers, faults: { drops: 2 } });
   expect(failure?.violation.sentence).toContain('a has heard');
-  expect(failure?.text).not.toMatch(/still set|stays split/);
+  expect(failure?.text).not.toMatch(/may not fire|stays split/);
 });
 
-test('a timer that does nothing is named, also when the timers are used up', async () => {
-  const failure = await failureOf(WaitsForEver, { timers: 2, faults: { drops: 2 } });
+test.each([2, undefined])('a timer that does nothing is named, with timers: %s', async (timers) => {
+  const failure = await failureOf(WaitsForEver, { timers, faults: { drops: 2 } });
+  // A timer that waits for a deadline looks the same.
+  expect(failure?.advice).toMatch(/If it waits for a deadline, the code may be right/);
   expect(failure?.advice).toMatch(
     /^a's timer retry is still set, but nothing changes when it fires/,
   );

@@ -9,7 +9,9 @@ import { areTimersIdleAfter, stepsOf } from './recorded-steps.ts';
 type Run = NonNullable<BrokenProperty['run']>;
 
 const FIND_THE_CODE = 'If it still fails, find the code that should make this happen.';
-const SEND_AGAIN = 'If the timer is for a retry, send the message again in onTimer.';
+const DEADLINE =
+  'If it waits for a deadline, the code may be right: the clock of a search stands still when it has no "ticks" left. Test that goal in time, with the "liveness" of a clusterProperty.';
+const SEND_AGAIN = 'Otherwise let onTimer send the message again.';
 
 /** Names the limit that may have kept the nodes from the goal of a property. Undefined if the failure shows none. */
 export function limitAdvice<P extends Protocol>(
@@ -18,29 +20,34 @@ export function limitAdvice<P extends Protocol>(
   { kind, name, run }: BrokenProperty,
   bound: Bound | undefined,
 ): string | undefined {
-  const { messages, timers, properties } = cluster;
-  const own = properties.find((one) => one.name === name)?.advice;
-  let limit: string | undefined;
-  if (kind === 'sometimes' && bound === 'messages')
-    limit = `The search left out the states with more messages under way than ${messages}, and one of them may meet the goal. Raise "messages".`;
-  else if (kind === 'eventually' && run?.loopsTo !== undefined) limit = lastingSplit(run);
-  else if (kind === 'eventually' && run !== undefined) {
-    const timer = timerBeyondLimit(run, timers);
-    if (timer === undefined) return undefined;
-    if (isStuck(subject, cluster, run))
-      return `${timer} is still set, but nothing changes when it fires. ${own ?? SEND_AGAIN}`;
-    limit = `${timer} is still set, and may not fire: "timers" is ${timers}, and this run has used them up. So code that retries may be right. Leave "timers" out, and limit "messages" instead; or test the goal in time, with the "liveness" of a clusterProperty.`;
+  const own = cluster.properties.find((one) => one.name === name)?.advice;
+  const advise = (limit: string | undefined): string | undefined =>
+    limit && `${limit} ${own ?? FIND_THE_CODE}`;
+  if (kind === 'sometimes' && bound === 'messages') {
+    return advise(
+      `The search left out the states with more messages under way than ${cluster.messages}, and one of them may meet the goal. Raise "messages".`,
+    );
   }
-  return limit && `${limit} ${own ?? FIND_THE_CODE}`;
+  if (kind !== 'eventually' || run === undefined) return undefined;
+  if (run.loopsTo !== undefined) return advise(lastingSplit(run));
+  const timer = timerLeftBy(run);
+  if (timer === undefined) return undefined;
+  return isStuck(subject, cluster, run)
+    ? `${timer} is still set, but nothing changes when it fires. ${DEADLINE} ${own ?? SEND_AGAIN}`
+    : advise(usedUpTimers(timer, run, cluster.timers));
 }
 
-/** A timer that is set at the end of a run that has used up its timers. */
-function timerBeyondLimit({ steps }: Run, timers = Infinity): string | undefined {
-  if (steps.filter(({ action }) => action?.kind === 'timer').length < timers) return undefined;
+/** The first timer that is set at the end of a run, in words. */
+function timerLeftBy({ steps }: Run): string | undefined {
   const [set] = Object.entries(steps.at(-1)?.state?.nodes ?? {}).flatMap(([id, node]) =>
     node.timers.map((name) => `${id}'s timer ${name}`),
   );
   return set;
+}
+
+function usedUpTimers(timer: string, { steps }: Run, timers = Infinity): string | undefined {
+  if (steps.filter(({ action }) => action?.kind === 'timer').length < timers) return undefined;
+  return `${timer} is still set, and may not fire: "timers" is ${timers}, and this run has used them up. So code that retries may be right. Leave "timers" out, and limit "messages" instead; or test the goal in time, with the "liveness" of a clusterProperty.`;
 }
 
 function isStuck<P extends Protocol>(
