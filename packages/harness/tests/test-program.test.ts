@@ -69,6 +69,8 @@ test('a program refuses the trace of another program, also if a test has its id'
   expect(stdout).not.toContain('passed');
   expect(stderr).toMatch(/is a run of "the answer is no" in the program two\. This program has no/);
   expect(status).toBe(3);
+  writeFileSync(foreign, readFileSync(trace, 'utf8').replace('"no-lab"', '"raft"'));
+  expect(program('--replay', foreign).stderr).toContain('is a run of the lab raft: give it to');
 });
 
 test('a replay names the test that it takes for one with another title', () => {

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { readTrace } from '@netsplit/simulator';
+import { NO_LAB } from '../contract/contract.ts';
 import type { Origin } from '../report/recording/record.ts';
 import { reportFailure } from '../report/report-failure.ts';
 import type { Subject } from '../subject/subject.ts';
@@ -34,6 +35,12 @@ export async function replayCase(
   }
   const isUnknown =
     origin.title !== undefined && tests.every(({ title }) => title !== origin.title);
+  const { lab = subject.lab } = trace?.header ?? {};
+  if (lab !== subject.lab && lab !== NO_LAB) {
+    throw new ProgramOptionError(
+      `${file} is a run of the lab ${lab}: give it to npx netsplit replay`,
+    );
+  }
   const recordedBy = trace?.header.subject ?? subject.name;
   if (isUnknown && programOf(recordedBy) !== programOf(subject.name)) {
     throw new ProgramOptionError(
@@ -50,7 +57,9 @@ export async function replayCase(
   if (test.kind === 'exhaustive')
     return replayExploration(test, subject, origin, { file, traceDir });
   if ((await reportOf(withCase(test, origin), subject, origin)) === undefined) return false;
-  say(`passed: the case of ${file} no longer fails "${test.title}"`);
+  say(
+    `passed: the case of ${file} ${isUnknown ? 'does not fail' : 'no longer fails'} "${test.title}"`,
+  );
   return true;
 }
 
