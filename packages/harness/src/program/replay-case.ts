@@ -36,7 +36,7 @@ export async function replayCase(
   const isUnknown =
     origin.title !== undefined && tests.every(({ title }) => title !== origin.title);
   const { lab = subject.lab } = trace?.header ?? {};
-  if (lab !== subject.lab && lab !== NO_LAB) {
+  if (![subject.lab, NO_LAB].includes(lab) && tests.every(({ id }) => id !== origin.test)) {
     throw new ProgramOptionError(
       `${file} is a run of the lab ${lab}: give it to npx netsplit replay`,
     );
