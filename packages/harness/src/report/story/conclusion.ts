@@ -2,8 +2,9 @@ import { brief, nameOf, type NodeId, type Trace, type TraceEvent } from '@netspl
 import { hasStates } from '../events/did-nothing.ts';
 import { earlierDeliveryOf } from '../events/doubled-message.ts';
 import { isLostSend } from '../events/loss.ts';
+import { numberedIn } from '../words/named.ts';
 import { isSame } from '../words/values.ts';
-import { firstAttemptOf, type Forgotten, type Step } from '../events/provenance.ts';
+import { firstAttemptOf, type Forgotten, sameBefore, type Step } from '../events/provenance.ts';
 
 /**
  * Explains in one sentence how the event `end` came to show a wrong value. Undefined if the events do not show it.
@@ -34,6 +35,16 @@ export function conclusionOf(
   const { event, what } = forgot;
   const how = event.kind === 'start' ? 'lost its memory in a restart' : `removed ${what}`;
   return `${again}. In between, at #${event.n}, ${end.node} had ${how}`;
+}
+
+/**
+ * The earlier event that `end` repeats. If the sentence cites `end` and not that event, the test has named another mistake, and
+ * the repetition is harmless.
+ */
+export function repeatedBy(end: TraceEvent, said: string, trace: Trace): TraceEvent | undefined {
+  const first = sameBefore(end, trace);
+  const cited = numberedIn(said, trace);
+  return first && cited.includes(end) && !cited.includes(first) ? undefined : first;
 }
 
 /** Explains why a node did something again: the network duplicated or delayed a message, or the sender retried. */

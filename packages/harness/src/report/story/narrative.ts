@@ -11,7 +11,7 @@ import type { Violation } from '../../contract/violation.ts';
 import type { TestKind } from '../../testing/test-description.ts';
 import { changesOfAsked } from './asked-entry.ts';
 import { endlessAttempts } from '../stall/changed-attempts.ts';
-import { conclusionOf } from './conclusion.ts';
+import { conclusionOf, repeatedBy } from './conclusion.ts';
 import { doubledWords } from '../events/doubled-message.ts';
 import { endlessLoopIn } from './endless-loop.ts';
 import { errorCauseAt } from './error-cause.ts';
@@ -23,7 +23,7 @@ import { type IsOwnField, withOwnFields } from './own-fields.ts';
 import { isBeside, isQuestion } from '../events/question.ts';
 import { didNothing } from '../events/did-nothing.ts';
 import { isShown } from '../events/shown.ts';
-import { forgottenBetween, sameBefore, wayBackFrom } from '../events/provenance.ts';
+import { forgottenBetween, wayBackFrom } from '../events/provenance.ts';
 import { isToldByStart, restartWords } from './restart-changes.ts';
 import { rivalsOf } from './rivals.ts';
 import { networkOf, scriptBeyond, scriptOf } from '../script/script.ts';
@@ -252,16 +252,6 @@ function storyOfEvent(trace: Trace, violation: Violation): Story {
     ...told(withSurroundings(events, trace), trace, said),
     ...(conclusion && { conclusion }),
   };
-}
-
-/**
- * The earlier event that `end` repeats. If the sentence cites `end` and not that event, the test has named another mistake, and
- * the repetition is harmless.
- */
-function repeatedBy(end: TraceEvent, said: string, trace: Trace): TraceEvent | undefined {
-  const first = sameBefore(end, trace);
-  const cited = numberedIn(said, trace);
-  return first && cited.includes(end) && !cited.includes(first) ? undefined : first;
 }
 
 /** If a node did nothing with a message, its last change may be the reason. */
