@@ -4,7 +4,7 @@ import { builtinModules } from 'node:module';
 import { basename, dirname, join, resolve } from 'node:path';
 import { withAwaitedReturns, withOwnHelpers, withoutOldErrors } from './corrections.ts';
 import { fileNames } from './file-names.ts';
-import { HELPERS_MODULE } from './world/syntax/helpers.ts';
+import { HELPERS_MODULE } from './world/syntax/esbuild-helpers.ts';
 
 /** The code of a service and all that it imports, as one script. */
 export interface Bundle {

@@ -2,7 +2,7 @@
 // No correction moves a line, so the source map holds.
 import { parseScript } from '@netsplit/harness/host';
 import { added } from './added-code.ts';
-import { HELPERS } from './world/syntax/helpers.ts';
+import { HELPERS } from './world/syntax/esbuild-helpers.ts';
 
 type ScriptNode = ReturnType<typeof parseScript>['root'];
 

@@ -25,7 +25,7 @@ import { ServerResponse } from './http/server-response.ts';
 import { AbortController, abortSignalOn, EventTarget } from './signals.ts';
 import { structuredClone } from './structured-clone.ts';
 import { AsyncDisposableStack } from './syntax/async-disposable-stack.ts';
-import { HELPERS, HELPERS_MODULE } from './syntax/helpers.ts';
+import { HELPERS, HELPERS_MODULE } from './syntax/esbuild-helpers.ts';
 import { Timers } from './timers.ts';
 
 type Callback = (...args: unknown[]) => unknown;
