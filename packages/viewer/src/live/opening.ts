@@ -27,7 +27,7 @@ export interface Opened {
   readonly game?: Game;
   /** The test that it comes from, with the seed that repeats that test. */
   readonly test?: Origin;
-  /** What became of the test, if it no longer fails in this run. */
+  /** The result of the test in words, if it no longer fails in this run. */
   readonly outcome?: string;
   /** The violation that ended it. */
   readonly violation?: TraceViolation;

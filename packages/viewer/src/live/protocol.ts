@@ -113,7 +113,7 @@ export interface ForkView {
   readonly editors?: EditorsView;
   /** Why the fork's remaining choices are impossible after a change of the code. */
   readonly misfit?: string;
-  /** What became of a failed test, if it no longer fails in this run. */
+  /** The present result of a failed test in words, if it no longer fails in this run. */
   readonly outcome?: string;
   readonly story: readonly { readonly say: string; readonly n?: number }[];
 }
