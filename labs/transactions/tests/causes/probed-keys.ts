@@ -18,7 +18,7 @@ const TO_MOVE =
 const TO_UNLOCK_AFTER_A_MOVE =
   'A decision must reach the group that has the shard now, so a group without the shard acknowledges nothing. A second copy of a shard must not bring back its old locks. Open transactions and the record of finished ones move with the shard.';
 const TO_UNLOCK =
-  'Repeat each step until it has its reply, the decision too. Acknowledge a decision only when it has come out of the log.';
+  'Repeat a decision until it is acknowledged, and acknowledge it only when it has come out of the log.';
 
 function hasMoved({ operations }: Run, key: string): boolean {
   const shard = shardOf(key);

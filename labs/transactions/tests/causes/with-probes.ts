@@ -29,7 +29,10 @@ function withProbe(cluster: Run, what: string, told: Cause): Cause {
   if (told.at !== asked && !isGeneral(cluster, told)) return told;
   const probed = probedKeys(cluster, asked);
   if (probed === undefined) return told;
-  return { ...told, sentence: `${told.sentence}. ${probed.sentence}`, advice: probed.advice };
+  // The holder of a lock may itself wait for a message, so the advice on the groups' traffic stays.
+  const onTraffic = told.advice?.endsWith(ON_LOCKS) === true ? told.advice : ON_LOCKS;
+  const advice = probed.advice.replace(ON_LOCKS, () => onTraffic);
+  return { ...told, sentence: `${told.sentence}. ${probed.sentence}`, advice };
 }
 
 /** The same test. The probes run only after the time of a goal has passed, so they change no verdict. */
