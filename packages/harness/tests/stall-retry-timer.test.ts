@@ -1,6 +1,6 @@
 // A client may have timers that are not for retries, and replies that are for other requests.
 import { Node, type NodeId, type RequestId } from '@netsplit/simulator/node';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { labTest, runTests, subjectOf, type FailureReport } from '../src/index.ts';
 
 type Message = { readonly kind: 'ask' | 'reply'; readonly number: number; readonly text: string };
@@ -42,12 +42,13 @@ class Idle extends Once {
   }
 }
 
-/** The replies of the first 100 ms are lost. Each further request comes 200 ms after the one before. */
+/** The link loses the messages of the first 100 ms. Each further request comes 200 ms after the one before. */
 async function reportOf(
   client: typeof Once,
   requests: number,
   withinMs = 2000,
   server: typeof Echo = Echo,
+  link = { from: 's1', to: 'c1' },
 ): Promise<FailureReport | undefined> {
   const waits = labTest({
     id: 'A1',
@@ -58,7 +59,7 @@ async function reportOf(
       const cluster = subject.cluster({
         nodes: { c1: 'client', s1: 'server' },
         network: { delayMs: 5 },
-        faults: [{ kind: 'link', atMs: 0, from: 's1', to: 'c1', lossProbability: 1, forMs: 100 }],
+        faults: [{ kind: 'link', atMs: 0, ...link, lossProbability: 1, forMs: 100 }],
       });
       const first = cluster.request('c1', 'first');
       for (let at = 1; at < requests; at++) cluster.request('c1', `text ${at}`, { atMs: at * 200 });
@@ -203,4 +204,41 @@ test('a timer that onTimer sets and then cancels is not said to be never set', a
   }
   const report = await reportOf(Cancels, 1);
   expect(report?.conclusion).toMatch(/c1 cancelled its timer in the handler that set it/);
+});
+
+describe('a request whose own timer ends after a lost attempt', () => {
+  class Mute extends Echo {
+    override onMessage(): void {}
+  }
+  /** The timer of a request sends once, and is not set again. Another timer keeps running. */
+  class GivesUp extends Once {
+    override setTimers(number: number): void {
+      this.setTimer(String(number), 20);
+    }
+    override onStart(): void {
+      this.setTimer('cycle', 300);
+    }
+    override onTimer(timer: string): void {
+      if (timer === 'cycle') this.setTimer('cycle', 300);
+      else this.ask(Number(timer));
+    }
+  }
+  const lostAsks = { from: 'c1', to: 's1' };
+
+  test('is named', async () => {
+    const report = await reportOf(GivesUp, 1, 2000, Mute, lostAsks);
+    expect(report?.conclusion).toMatch(/^c1's last ask for r1 was lost/);
+  });
+
+  test('is not called given up if another timer sends it again', async () => {
+    class HandsOver extends GivesUp {
+      override onTimer(timer: string): void {
+        super.onTimer(timer);
+        if (timer === 'cycle') this.ask(1);
+      }
+    }
+    const report = await reportOf(HandsOver, 1, 2000, Mute, lostAsks);
+    expect(report?.text).toContain('has no answer');
+    expect(report?.text).not.toContain('last ask for r1');
+  });
 });

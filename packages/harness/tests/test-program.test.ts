@@ -73,6 +73,13 @@ test('a program refuses the trace of another program, also if a test has its id'
   expect(program('--replay', foreign).stderr).toContain('is a run of the lab raft: give it to');
 });
 
+test('a program replays its own trace after its lab has got another name', () => {
+  const [, trace = ''] = / --replay (\S+)/.exec(run('two.ts', '--runs', '1').stdout) ?? [];
+  const older = join(traces, 'older-lab.trace.ndjson');
+  writeFileSync(older, readFileSync(trace, 'utf8').replace('"no-lab"', '"billing"'));
+  expect(run('two.ts', '--replay', older).stdout).toContain('it was yes, not no');
+});
+
 test('a replay names the test that it takes for one with another title', () => {
   const [, trace = ''] = / --replay (\S+)/.exec(run('two.ts', '--runs', '1').stdout) ?? [];
   const older = join(traces, 'older.trace.ndjson');

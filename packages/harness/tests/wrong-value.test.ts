@@ -52,6 +52,13 @@ describe('the report of an effect that came twice', () => {
     );
   });
 
+  test('keeps that reason if the test cites both events', async () => {
+    const { conclusion } = await failureOf(Client, ForgetfulServer, {
+      complain: () => "s1 added c1's request r1 at #7 and at #12",
+    });
+    expect(conclusion).toMatch(/^At #12 s1 did again what it had done at #7/);
+  });
+
   test('does not take gossip for a request, or a message to a third node for a reply', async () => {
     type Rumour = { kind: 'rumour'; text: string };
     /** s1 spreads a rumour in each cycle. s2 takes each copy for news, and passes it on. */
