@@ -1,3 +1,4 @@
+import { readFileSync, writeFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { asked, typed } from './in-process.ts';
 import { ended, LoneLab } from './lone-lab.ts';
@@ -164,6 +165,10 @@ while read -r l; do case $l in *'"state"'*) echo '{"state":{}}';; *) echo {};; e
     expect(stdout).toContain('this is the plan as it was made for you');
     expect(stdout).not.toContain('The mistake');
     expect(exitCode).toBe(1);
+    const { plan } = (await asked(lab, 'hunt', '.', '1')) as { plan: string };
+    // An editor may format the file on saving.
+    const formatted = readFileSync(plan, 'utf8').replaceAll("'", '"').replaceAll('\n', '\r\n');
+    writeFileSync(plan, `// My notes.\n${formatted}`);
     expect(await asked(lab, 'hunt', '.', '1')).toMatchObject({
       outcome: 'untouched',
       isRecord: false,
@@ -335,6 +340,16 @@ while read -r l; do case $l in *'"state"'*) echo '{"state":{}}';; *) echo {};; e
     expect(await saidTo(planWith('').replace(", s1: 'server'", ''))).toContain(
       'it has no server s1',
     );
+  });
+
+  test('offers a crash of a role that the property crashes', async () => {
+    const lab = await huntingGround();
+    const crashing = PROPERTY.replace('client: [1, 2], server: 1', 'server: 1, client: 1')
+      .replace('oneWayCuts,', 'oneWayCuts, crashes,')
+      .replace('oneWayCuts()', "crashes({ roles: ['server'] })");
+    lab.write('tests/index.ts', crashing);
+    const { plan } = (await asked(lab, 'hunt', '.', '1')) as { plan: string };
+    expect(readFileSync(plan, 'utf8')).toContain("{ kind: 'crash', atMs: 20, node: 's1'");
   });
 
   test.each([

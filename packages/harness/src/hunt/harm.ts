@@ -116,6 +116,16 @@ export function admittedHarms(tests: readonly LabTest[], part: string): Readonly
   return new Set(own.flatMap(sampleCases).flatMap(harmsIn));
 }
 
+/** The roles of the nodes that the cases' faults do this harm to. Empty for a harm to the network. */
+export function rolesHit(cases: readonly SceneCase[], harm: Harm): readonly string[] {
+  const roles = cases.flatMap(({ nodes, faults }) =>
+    faults.flatMap((fault) =>
+      'node' in fault && harmsOf(fault).includes(harm) ? (nodes[fault.node] ?? []) : [],
+    ),
+  );
+  return [...new Set(roles)].toSorted();
+}
+
 /** The effects of a case's network and faults. */
 export function harmsIn({
   network,

@@ -1,6 +1,7 @@
 import { TraceText, TraceWriter } from '@netsplit/simulator';
 import type { Act } from '../contract/act.ts';
 import type { Cluster } from '../cluster/cluster.ts';
+import type { SceneCase } from '../property/arbitrary/scene.ts';
 import { repeatIfPaused } from '../subject/pauses.ts';
 import type { Subject } from '../subject/subject.ts';
 import { traceAbout } from '../subject/trace-about.ts';
@@ -13,6 +14,8 @@ import type { Origin } from '../report/recording/record.ts';
 import { type Mutant, listMutants, readMutant } from '../subject/index.ts';
 import type { Violation } from '../contract/violation.ts';
 import { codeNames } from './code-name.ts';
+import { excessFault } from './excess-fault.ts';
+import { sampleCases } from './harm.ts';
 import { numberHunts } from './numbers.ts';
 import type { HuntScore } from './par.ts';
 import type { HuntCase } from './plan.ts';
@@ -85,6 +88,8 @@ export interface HuntResult {
   readonly score: HuntScore;
   readonly mutant: HuntRun;
   readonly reference: HuntRun;
+  /** If the reference breaks: a sentence that names a fault without which it stands. */
+  readonly excess?: string;
 }
 
 /** Runs a plan on the mutant and on the reference. */
@@ -97,13 +102,14 @@ export async function runHunt(
   // The source is hidden: errors name neither the mutant nor its lines.
   const hidden: Subject = { ...subjects.mutant, name: huntSubject(name) };
   const mutant = withoutSource(await repeatIfPaused(() => run(test, value, hidden)));
-  const outcome =
-    reference.violation !== undefined
-      ? 'reference-breaks'
-      : mutant.violation === undefined
-        ? 'survived'
-        : 'caught';
-  return { outcome, score, mutant, reference };
+  const runs = { score, mutant, reference };
+  if (reference.violation === undefined)
+    return { outcome: mutant.violation === undefined ? 'survived' : 'caught', ...runs };
+  const stands = async (plan: SceneCase): Promise<boolean> =>
+    (await repeatIfPaused(() => run(test, plan, subjects.reference))).violation === undefined;
+  const excess =
+    test.property && (await excessFault(value as SceneCase, sampleCases(test), stands));
+  return { outcome: 'reference-breaks', ...runs, excess };
 }
 
 /** The name of the mutant in the trace of a hunt. */

@@ -26,7 +26,7 @@ export async function ensurePlan(
 ): Promise<boolean> {
   const file = planFile(lab, hunt);
   if (existsSync(file)) return false;
-  const text = withCommand(await template(lab, hunt, tests), `${labWord} ${hunt.name}`);
+  const text = `${heading(lab, hunt, labWord)}\n${await template(lab, hunt, tests)}`;
   mkdirSync(dirname(file), { recursive: true });
   const settings = join(huntsOf(lab), 'tsconfig.json');
   if (!existsSync(settings)) writeFileSync(settings, SETTINGS);
@@ -41,9 +41,12 @@ export async function isTemplate(
   tests: readonly LabTest[],
 ): Promise<boolean> {
   const text = readFileSync(planFile(lab, hunt), 'utf8');
-  // The command in the plan depends on the folder in which the hunt began.
-  const own = withCommand(text.replaceAll('\r\n', '\n'), '');
-  return own === withCommand(await template(lab, hunt, tests), '');
+  return codeOf(text) === codeOf(await template(lab, hunt, tests));
+}
+
+/** A plan without the lines of comments, and without the white space, quotes and commas that an editor changes on saving. */
+function codeOf(plan: string): string {
+  return plan.replaceAll(/^\s*\/\/.*$/gm, '').replaceAll(/[\s'",;]/g, '');
 }
 
 /** The other hunts whose plans have this hunt's number in their command. Earlier versions wrote the number there. */
@@ -57,11 +60,6 @@ export function formerlyNumbered(
     const file = planFile(lab, other);
     return other.number !== number && existsSync(file) && command.test(readFileSync(file, 'utf8'));
   });
-}
-
-/** A plan with other arguments in the command of its heading. */
-function withCommand(plan: string, words: string): string {
-  return plan.replace(/^(\/\/ {3}npx netsplit hunt ).*$/m, (_, command: string) => command + words);
 }
 
 /** For editors only: the command reads plans without it. */
@@ -84,10 +82,11 @@ const SETTINGS = `${JSON.stringify(
 const WIDTH = 96;
 const MOST_REQUESTS_SHOWN = 4;
 
+/** A plan as it is made for a student, below its heading. */
 async function template(lab: Lab, hunt: Hunt, tests: readonly LabTest[]): Promise<string> {
-  const { admittedHarms, sampleCases, sampleInput } = await import('@netsplit/harness');
+  const { admittedHarms, rolesHit, sampleCases, sampleInput } = await import('@netsplit/harness');
   const { test, par } = hunt;
-  if (test.input !== undefined) return inputTemplate(lab, hunt, sampleInput(test));
+  if (test.input !== undefined) return inputTemplate(hunt, sampleInput(test));
   const cases = sampleCases(test);
   const sizes = cases.map(({ nodes }) => Object.keys(nodes).length);
   const smallest = cases[sizes.indexOf(Math.min(...sizes))];
@@ -104,10 +103,18 @@ async function template(lab: Lab, hunt: Hunt, tests: readonly LabTest[]): Promis
     `{ atMs: 0, node: '${receivers.find((id) => nodes[id] === role) ?? node}', request: ${literal(request)} },`;
   const harms = [...admittedHarms(tests, test.part)].toSorted();
   const [one = 'n1', other = one] = Object.keys(nodes);
+  // A lab takes some roles for reliable: their crash would break the reference, too.
+  const victim = (harm: Harm): string => {
+    const roles = rolesHit(cases, harm);
+    return [other, ...Object.keys(nodes)].find((id) => roles.includes(nodes[id] ?? '')) ?? other;
+  };
+  const exampleOf = (harm: Harm): string => {
+    const node = victim(harm);
+    return example(harm, node === one ? other : one, node);
+  };
   const contract = relative(dirname(planFile(lab, hunt)), join(lab.dir, 'contract.ts'));
   const named = requestType(lab);
-  return `${heading(lab, hunt)}
-//
+  return `//
 ${comment(`Faults count, the fewer the better; then requests. Par: ${scoreText(par)}. At ${smallest?.durationMs} ms the network heals, all nodes come back, and what has to come true in the end is waited for.`)}
 
 import type { HuntPlan } from '@netsplit/harness';
@@ -129,26 +136,25 @@ ${
     .join('')}  ],
   faults: [
     // An example of each fault that the part admits. All faults: docs/reference/simulator/faults.md
-${harms.map((harm) => `    // ${example(harm, one, other)},\n`).join('')}  ],
+${harms.map((harm) => `    // ${exampleOf(harm)},\n`).join('')}  ],
 };
 `;
 }
 
 /** It has no number: the numbers change when the lab gets more hunts. */
-function heading(lab: Lab, hunt: Hunt): string {
+function heading(lab: Lab, hunt: Hunt, labWord: string): string {
   return `${comment(`A bug hunt of ${lab.name}: the ${spoken(hunt)}.`)}
 //
 ${comment(`Somewhere in the reference there is now one mistake. Write a run in which it shows: the mutant has to break ${hunt.test.id}, and the reference has to stand the same run.`)}
 //
-//   npx netsplit hunt ${lab.name} ${hunt.name}`;
+//   npx netsplit hunt ${labWord} ${hunt.name}`;
 }
 
 /** The template for a property of functions, where the plan is their input. */
-function inputTemplate(lab: Lab, hunt: Hunt, samples: readonly unknown[]): string {
+function inputTemplate(hunt: Hunt, samples: readonly unknown[]): string {
   const length = (sample: unknown): number => JSON.stringify(sample).length;
   const [smallest = {}] = samples.toSorted((one, other) => length(one) - length(other));
-  return `${heading(lab, hunt)}
-//
+  return `//
 ${comment(`The fewer numbers and texts it takes, the better. Par: ${scoreText(hunt.par)}. What is here is the smallest of some cases that the property drew.`)}
 
 export const plan = ${inLines(smallest)};
@@ -221,14 +227,14 @@ function literal(value: unknown): string {
   return fields.length === 0 ? '{}' : `{ ${fields.join(', ')} }`;
 }
 
-/** The source of a fault with this effect on these nodes. */
+/** The source of a fault with this effect: on the link from `one` to `other`, or on the node `other`. */
 function example(harm: Harm, one: string, other: string): string {
   const of = (kind: string, rest: string): string => `{ kind: '${kind}', atMs: 20, ${rest} }`;
   const rule = (rest: string): string =>
     `{ kind: 'rule', atMs: 0, from: '${one}', to: '${other}', nth: 1, ${rest} }`;
   const link = (rest: string): string =>
     of('link', `from: '${one}', to: '${other}', ${rest}, forMs: 100`);
-  const clock = (rest: string): string => of('clock', `node: '${one}', ${rest}`);
+  const clock = (rest: string): string => of('clock', `node: '${other}', ${rest}`);
   switch (harm) {
     case 'partition':
       return of('partition', `groups: [['${one}'], ['${other}']], forMs: 100`);

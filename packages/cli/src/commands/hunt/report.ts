@@ -166,8 +166,12 @@ export function sayOutcome(
   }
 }
 
-function whyReferenceBreaks({ score, reference }: HuntResult, oddity: string | undefined): string {
+function whyReferenceBreaks(
+  { score, reference, excess }: HuntResult,
+  oddity: string | undefined,
+): string {
   if (oddity !== undefined) return `Your plan is unlike the property's own cases: ${oddity}.`;
+  if (excess !== undefined) return excess;
   const kind = reference.violation?.kind;
   if (score.values !== undefined || kind === 'code' || kind === 'test-error')
     return 'Your plan has a value that the reference or the property does not expect.';
