@@ -73,6 +73,15 @@ test('a program refuses the trace of another program, also if a test has its id'
   expect(program('--replay', foreign).stderr).toContain('is a run of the lab raft: give it to');
 });
 
+test('a program refuses its own trace after a role has got another name', () => {
+  const [, trace = ''] = / --replay (\S+)/.exec(run('two.ts', '--runs', '1').stdout) ?? [];
+  const older = join(traces, 'older-role.trace.ndjson');
+  writeFileSync(older, readFileSync(trace, 'utf8').replaceAll('"echo"', '"parrot"'));
+  const { stderr, status } = run('two.ts', '--replay', older);
+  expect(stderr).toContain("does not fit this program: there is no role 'parrot'");
+  expect(status).toBe(3);
+});
+
 test('a program replays its own trace after its lab has got another name', () => {
   const [, trace = ''] = / --replay (\S+)/.exec(run('two.ts', '--runs', '1').stdout) ?? [];
   const older = join(traces, 'older-lab.trace.ndjson');

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { readTrace } from '@netsplit/simulator';
 import { NO_LAB } from '../contract/contract.ts';
+import type { SceneCase } from '../property/arbitrary/scene.ts';
 import type { Origin } from '../report/recording/record.ts';
 import { reportFailure } from '../report/report-failure.ts';
 import type { Subject } from '../subject/subject.ts';
@@ -54,6 +55,8 @@ export async function replayCase(
   const test = testOf(origin, trace?.violations[0]?.rule, tests);
   if (isUnknown)
     say(`No test has the title "${origin.title}" now, so the replay uses "${test.title}"`);
+  const { nodes } = (origin.case ?? {}) as Partial<SceneCase>;
+  if (test.property !== undefined && nodes !== undefined) expectRoles(subject, nodes, file);
   if (test.kind === 'exhaustive')
     return replayExploration(test, subject, origin, { file, traceDir });
   if ((await reportOf(withCase(test, origin), subject, origin)) === undefined) return false;
@@ -61,6 +64,18 @@ export async function replayCase(
     `passed: the case of ${file} ${isUnknown ? 'does not fail' : 'no longer fails'} "${test.title}"`,
   );
   return true;
+}
+
+/** A case names its roles. With a role that the program lacks, the test would throw, and get the blame. */
+function expectRoles(subject: Subject, nodes: SceneCase['nodes'], file: string): void {
+  try {
+    subject.cluster({ nodes });
+  } catch (error) {
+    if (!(error instanceof RangeError)) throw error;
+    throw new ProgramOptionError(`${file} does not fit this program: ${error.message}`, {
+      cause: error,
+    });
+  }
 }
 
 /** Takes the recorded steps. Changed code may make the same mistake with other steps, so the search follows. */
