@@ -11,6 +11,8 @@ export class Timeout {
   readonly delayMs: number;
   readonly isRepeated: boolean;
   isCleared = false;
+  /** Only `hasRef` reads it: a simulated process never ends for lack of work. */
+  #hasRef = true;
 
   constructor(
     timers: Timers,
@@ -27,15 +29,17 @@ export class Timeout {
   }
 
   ref(): this {
+    this.#hasRef = true;
     return this;
   }
 
   unref(): this {
+    this.#hasRef = false;
     return this;
   }
 
   hasRef(): boolean {
-    return true;
+    return this.#hasRef;
   }
 
   refresh(): this {

@@ -8,6 +8,11 @@ export const WAITING: readonly Habit[] = [
     [],
   ],
   [
+    'hasRef follows ref and unref',
+    `const timer = setTimeout(() => {}, 1); seen.push(timer.hasRef(), timer.unref().hasRef(), timer.ref().hasRef());`,
+    [true, false, true],
+  ],
+  [
     'a callback has its timer as this',
     `setInterval(function () { seen.push(1); clearInterval(this); }, 1); await sleep(30);`,
     [1],
