@@ -44,14 +44,17 @@ function checkDetection(cluster: Group): string | undefined {
     return trustsNobody(run) ? 'the running members take each other for dead, too' : undefined;
   }
   const { acts, nodes, nowMs } = cluster;
+  // The checker's sentence says "suspect" for SWIM's confirmation, and a member may well be at SWIM's suspicion.
+  const [{ observer, subject } = { observer: '', subject: '' }] = result.pairs;
+  const why = `${subject} is down, and ${observer} has not confirmed it as failed by ${(nowMs / 1000).toFixed(1)} s`;
   if (acts.some((act) => act.kind === 'fault-began' && act.fault.kind !== 'crash')) {
-    return `${result.why}; other faults may have delayed it`;
+    return `${why}; other faults may have delayed it`;
   }
   // A member probes each other one within two rounds, and then the suspicion runs out. A busy machine gets five times as long.
   const boundMs = 5 * (2 * nodes.length + spreadRounds(nodes.length)) * PERIOD_MS;
   const crash = acts.findLast(({ kind }) => kind === 'crashed');
-  cluster.expect(nowMs - (crash?.atMs ?? 0) < boundMs, result.why, crash);
-  return `${result.why}; let the run go on for longer`;
+  cluster.expect(nowMs - (crash?.atMs ?? 0) < boundMs, why, crash);
+  return `${why}; let the run go on for longer`;
 }
 
 /** A detector that confirms every member detects each crash, and proves nothing. */

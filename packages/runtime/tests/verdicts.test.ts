@@ -118,9 +118,10 @@ it('an error in a handler ends the run, and names its line', async () => {
 it('a member that detects nothing is undecided at first, and fails after the bound', async () => {
   const cluster = await simulated(await codeWith('swim', 'Member', 2, ''));
   cluster.inject([{ kind: 'crash', node: 'm2', atMs: 0 }]);
-  expect(await objections(cluster)).toMatchObject([{ kind: 'undecided' }]);
+  const why = expect.stringContaining('m2 is down, and m1 has not confirmed it as failed');
+  expect(await objections(cluster)).toMatchObject([{ kind: 'undecided', why }]);
   await cluster.wait(60_000);
-  expect(await objections(cluster)).toMatchObject([{ kind: 'violated' }]);
+  expect(await objections(cluster)).toMatchObject([{ kind: 'violated', why }]);
 });
 
 it.each([
