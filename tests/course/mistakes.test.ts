@@ -115,4 +115,9 @@ describe('a student is told of', () => {
     expect(said).toContain('parentheses');
     expect(said).not.toMatch(/the test itself|report it|--debug/);
   });
+
+  it('a real run of the starter names the part to solve', async () => {
+    const ended = await student.newcomer?.netsplit('run', 'raft', '--nodes', '1', '--for', '1ms');
+    expect(ended?.stdout).toContain('Part A is not solved yet: npx netsplit test raft A');
+  });
 });

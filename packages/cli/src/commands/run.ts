@@ -1,10 +1,10 @@
 import { join, resolve } from 'node:path';
-import type { Lab } from '@netsplit/course';
+import { type Lab, nextStep } from '@netsplit/course';
 import { loadLabCode, openGateway, RealCluster, runClient, runsForReal } from '@netsplit/runtime';
 import type { Command } from 'commander';
 import { type Context, examples, type Finish } from '../command.ts';
 import { InputError, UsageError } from '../errors.ts';
-import type { ExitCode } from '../exit-code.ts';
+import { ExitCode } from '../exit-code.ts';
 import { lacksReference, noReference } from '../runs/recorded-scenario.ts';
 import { parseDuration } from '../terminal/duration.ts';
 import { wholeNumber } from '../terminal/number-option.ts';
@@ -92,7 +92,9 @@ async function run(lab: Lab, options: RunOptions, context: Context): Promise<Exi
       await view.follow(cluster, url, options.for);
     }
     const outcome = await cluster.outcome;
-    return reportOutcome(lab.name, outcome, trace && desk.shown(trace.keep()), terminal);
+    const exitCode = reportOutcome(lab.name, outcome, trace && desk.shown(trace.keep()), terminal);
+    if (exitCode !== ExitCode.ok && source !== 'solution') sayOpenPart(lab, context);
+    return exitCode;
   } finally {
     await cluster.stop();
     trace?.discard();
@@ -116,4 +118,13 @@ function sourceOf(lab: Lab, options: RunOptions, { desk, terminal }: Context): '
     terminal.say(`Made ${desk.shown(ownCode(lab))} from the starter: this is yours to write in.`);
   }
   return 'src';
+}
+
+/** A real run says little about unfinished code. The tests say what it lacks. */
+function sayOpenPart(lab: Lab, { terminal, desk }: Context): void {
+  const part = nextStep([lab], desk.progressOf(lab).read())?.part;
+  if (part?.core !== true) return;
+  terminal.say(
+    `Part ${part.id} is not solved yet: npx netsplit test ${desk.wordFor(lab)} ${part.id}`,
+  );
 }
