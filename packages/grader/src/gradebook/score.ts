@@ -138,7 +138,7 @@ function scorePart(
     const countsAsPassed = result.status === 'passed' || isVoided || hasFullOverride;
     return { worth, ...result, isVoided, countsAsPassed };
   });
-  const isAllWithheld = allOrNothing && results.some(({ countsAsPassed }) => !countsAsPassed);
+  const isAllWithheld = allOrNothing && !passes(results, 100);
   const allTests = parts.flatMap(({ tests }) => tests.map(({ test }) => test));
   const lines: Line[] = [];
   const tests = results.map(({ worth, status, verdict, isVoided }): TestScore => {
@@ -209,7 +209,7 @@ function scorePart(
     tests,
     lines,
     earned,
-    passes: unmetNeeds.length === 0 && passes(results, part, passPercent),
+    passes: unmetNeeds.length === 0 && passes(results, passPercent),
   };
 }
 
@@ -230,16 +230,19 @@ function withheld(
   };
 }
 
-/** Whether a part counts as passed for parts that need it. */
+/** Whether a share of a part passes. Extra credit is optional, unless the part has nothing else. */
 function passes(
-  raw: readonly { readonly worth: TestWorth; readonly countsAsPassed: boolean }[],
-  part: PartWorth,
-  passPercent: number,
+  all: readonly { readonly worth: TestWorth; readonly countsAsPassed: boolean }[],
+  percent: number,
 ): boolean {
-  const counted = raw.filter(({ worth }) => !worth.isExtra);
-  const done = counted.filter(({ countsAsPassed }) => countsAsPassed);
-  if (passPercent === 100) return done.length === counted.length;
-  return sumOf(done.map(({ worth }) => worth.points)) >= (part.points * passPercent) / 100;
+  const regular = all.filter(({ worth }) => !worth.isExtra);
+  const required = regular.length > 0 ? regular : all;
+  const done = required.filter(({ countsAsPassed }) => countsAsPassed);
+  if (percent === 100) return done.length === required.length;
+  const hasPoints = required.some(({ worth }) => worth.ownPoints > 0);
+  const weightOf = (tests: typeof all): number =>
+    tests.reduce((sum, { worth }) => sum + (hasPoints ? worth.ownPoints : 1), 0);
+  return points((100 * weightOf(done)) / weightOf(required)) >= points(percent);
 }
 
 function statusOf(

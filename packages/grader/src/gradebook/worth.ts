@@ -9,6 +9,8 @@ export type LabPoints = Readonly<Record<string, number>>;
 export interface TestWorth {
   readonly test: RoundTest;
   readonly points: number;
+  /** The test's own points, before it gets a rounded share of its part's. */
+  readonly ownPoints: number;
   readonly isExtra: boolean;
 }
 
@@ -52,6 +54,7 @@ export function worthOf(
     const worth = members.map((test, index): TestWorth => ({
       test,
       points: (sharesPartPoints[index] === true ? shares[index] : ownPoints[index]) ?? 0,
+      ownPoints: ownPoints[index] ?? 0,
       isExtra: isExtra[index] === true,
     }));
     const points = sumOf(worth.filter((test) => !test.isExtra).map((test) => test.points));

@@ -86,6 +86,37 @@ describe('points', () => {
     expect(grade(['A1', 'A2'], rubric).points).toBe(1);
   });
 
+  it.each<[string, Partial<RubricInput>['parts']]>([
+    ['is extra credit', { A: { extraCredit: true } }],
+    ['is extra credit and needs a share', { A: { extraCredit: true, passPercent: 60 } }],
+    ['has no points and needs a share', { A: { points: 0, passPercent: 60 } }],
+  ])('are withheld if the needed part fails and %s', (_, parts) => {
+    const rubric = { parts: { ...parts, B: { needs: ['A'] } } };
+    expect(because(grade(['A2'], rubric), 'B1')).toContain('until part A passes');
+    expect(because(grade([], rubric), 'B1')).toBeUndefined();
+  });
+
+  it('are withheld by the number of tests if no test of the needed part has points', () => {
+    const tests = { A1: { points: 0 }, A2: { points: 0 } };
+    const rubric = { tests, parts: { A: { passPercent: 50 }, B: { needs: ['A'] } } };
+    expect(grade(['A2'], rubric).points).toBe(4);
+    expect(grade(['A1', 'A2'], rubric).points).toBe(1);
+  });
+
+  it.each([1.1, 12.25])('are given at exactly half of a needed part of %d points', (points) => {
+    const rubric = { parts: { A: { points, passPercent: 50 }, B: { needs: ['A'] } } };
+    expect(because(grade(['A1'], rubric), 'B1')).toBeUndefined();
+    expect(because(grade(['A2'], rubric), 'B1')).toBeUndefined();
+  });
+
+  it('of an all-or-nothing part do not depend on its extra credit', () => {
+    const rubric = { parts: { B: { allOrNothing: true } }, tests: { B3: { extraCredit: true } } };
+    expect(grade(['B3'], rubric)).toMatchObject({ points: 5, worth: 5 });
+    expect(grade(['B2'], rubric).points).toBe(3);
+    const allExtra = { parts: { B: { allOrNothing: true, extraCredit: true } } };
+    expect(grade(['B3'], allExtra).points).toBe(3);
+  });
+
   it('of a part can depend on all of its tests', () => {
     const ada = grade(['B3'], { parts: { B: { allOrNothing: true } } });
     expect(ada.points).toBe(3);
