@@ -77,7 +77,12 @@ export function latenessOf(
   if (due === undefined || Number.isNaN(handedInMs)) {
     // The platform does not know the rubric's grace, nor an extension on the roster.
     const isLate = isCalledLate && graceMinutes === 0 && due?.why.length === 0;
-    return { due, lateMs: undefined, days: isLate ? 1 : 0, isClosed: false };
+    return {
+      due,
+      lateMs: undefined,
+      days: isLate ? 1 : 0,
+      isClosed: isLate && closesAfterDays === 0,
+    };
   }
   const lateMs = Math.max(0, handedInMs - due.atMs);
   const isLate = lateMs > graceMinutes * MINUTE_MS;

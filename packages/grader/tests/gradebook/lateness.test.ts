@@ -101,6 +101,22 @@ describe('which hand-in counts', () => {
     });
   });
 
+  it('is not one that Canvas marks as late if the round closes at the due date', () => {
+    const pointsWith = (rubric: Partial<RubricInput>): number | undefined =>
+      book({
+        handIns: [
+          handIn('ada', { submission: 'in time' }),
+          handIn('ada', { attempt: 2, submission: 'late', isLate: true }),
+        ],
+        verdicts: [...verdicts('in time', ['B2']), ...verdicts('late')],
+        rubric: { dueAt: DUE, ...rubric },
+      }).students[0]?.points;
+    expect(pointsWith({ closesAfterDays: 0 })).toBe(5);
+    // The mark does not tell whether these limits were passed.
+    expect(pointsWith({ closesAfterDays: 0.5 })).toBe(6);
+    expect(pointsWith({ closesAfterDays: 0, graceMinutes: 15 })).toBe(6);
+  });
+
   it('is not an unreadable one if another is readable', () => {
     const { students } = book({
       handIns: [
