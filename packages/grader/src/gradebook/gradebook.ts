@@ -122,12 +122,12 @@ function gradeOf(student: Student, party: Party, rules: Rules): StudentGrade {
     ...scoreWith(student, undefined, undefined, overrides, rules),
     lateness: undefined,
   };
-  const isOpen =
-    scored.length === 0 && rules.waiting > 0 && !overrides.some(({ test }) => test === undefined);
+  const isScoreSet = overrides.some(({ test }) => test === undefined);
+  const isOpen = scored.length === 0 && rules.waiting > 0 && !isScoreSet;
   // Any hand-in in time may still become the best.
   const rivals =
     rubric.counts === 'last' ? [] : scored.filter(({ lateness }) => !lateness.isClosed);
-  const waiting = Math.max(score.waiting, ...rivals.map((rival) => rival.waiting));
+  const waiting = isScoreSet ? 0 : Math.max(score.waiting, ...rivals.map((rival) => rival.waiting));
   const lines = [...notes(scored, counted, waiting), ...score.lines];
   if (isOpen) {
     lines.unshift({

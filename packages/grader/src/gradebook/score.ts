@@ -43,7 +43,7 @@ export interface Score {
   readonly earned: number;
   /** Most points without extra credit. */
   readonly worth: number;
-  /** Number of tests without a verdict. */
+  /** Number of tests whose missing verdict can change the score. */
   readonly waiting: number;
 }
 
@@ -65,6 +65,7 @@ export function scoreOf(input: ScoreInput): Score {
   const tests: TestScore[] = [];
   const passed = new Map<string, boolean>();
   const sums = new Map<string, number>();
+  let waiting = 0;
   // Score a part after the parts that it needs.
   for (const part of inOrderOfNeeds(worth, rubric)) {
     const unmetNeeds = (rubric.parts[part.part]?.needs ?? []).filter(
@@ -75,6 +76,7 @@ export function scoreOf(input: ScoreInput): Score {
     lines.push(...ofPart.lines);
     passed.set(part.part, ofPart.passes);
     sums.set(part.part, ofPart.earned);
+    waiting += ofPart.waiting;
   }
   const order = new Map(worth.flatMap((part) => part.tests).map(({ test }, at) => [test.id, at]));
   const full = sumOf(worth.map((part) => part.points));
@@ -96,7 +98,7 @@ export function scoreOf(input: ScoreInput): Score {
     lines,
     earned: scaled.earned,
     worth: rubric.outOf ?? full,
-    waiting: tests.filter(({ status }) => status === 'waiting').length,
+    waiting,
   };
 }
 
@@ -120,6 +122,7 @@ interface PartScore {
   readonly lines: readonly Line[];
   readonly earned: number;
   readonly passes: boolean;
+  readonly waiting: number;
 }
 
 function scorePart(
@@ -210,6 +213,7 @@ function scorePart(
     lines,
     earned,
     passes: unmetNeeds.length === 0 && passes(results, passPercent),
+    waiting: results.filter((one) => one.status === 'waiting' && !one.countsAsPassed).length,
   };
 }
 

@@ -29,7 +29,7 @@ export interface StudentGrade {
   readonly points: number;
   /** Most points without extra credit. */
   readonly worth: number;
-  /** Number of tests without a verdict: the score may rise. */
+  /** Number of tests whose missing verdict can change the score. */
   readonly waiting: number;
   /**
    * No hand-in was found for this student, and some hand-ins match nobody: one of them may be this student's. The student

@@ -1,6 +1,6 @@
 import { fromBufferPromise } from 'yauzl';
 import { describe, expect, it } from 'vitest';
-import type { HandIn } from '../../src/class/records.ts';
+import type { Decision, HandIn } from '../../src/class/records.ts';
 import type { Gradebook } from '../../src/gradebook/gradebook.ts';
 import { receivedOf } from '../../src/gradebook/received.ts';
 import type { Student } from '../../src/gradebook/roster.ts';
@@ -209,6 +209,30 @@ describe('a hand-in that does not count', () => {
     expect(reasons(book(given))).toEqual([`${problem} (no score)`]);
     const decisions = [decision(1, { kind: 'override', student: 'ada', data: { points: 3 } })];
     expect(Object.values(inCanvas(book({ ...given, decisions })))).toEqual([3]);
+  });
+});
+
+describe('a test on which the grader failed', () => {
+  const failed = verdicts('hash-of-ada', ['B2'], { status: 'error', why: 'machine' });
+  const imported = (...decisions: readonly Decision[]): readonly unknown[] =>
+    Object.values(
+      inCanvas(book({ roster: [ada], handIns: [handIn('ada')], verdicts: failed, decisions })),
+    );
+  const override = (points: number, test?: string): Decision =>
+    decision(1, { kind: 'override', student: 'ada', data: { points }, ...(test && { test }) });
+
+  it('holds the score back while its verdict matters', () => {
+    expect(imported()).toEqual([]);
+    expect(imported(override(1, 'B1'))).toEqual([]);
+  });
+
+  it('does not hold back a score that a person has set', () => {
+    expect(imported(override(4))).toEqual([4]);
+  });
+
+  it('does not hold the score back if it is void, or has its full points by hand', () => {
+    expect(imported(decision(1, { kind: 'void', test: 'B2' }))).toEqual([6]);
+    expect(imported(override(1, 'B2'))).toEqual([6]);
   });
 });
 
