@@ -1,10 +1,10 @@
 import { type Gradebook, worthOfRound } from '../gradebook/gradebook.ts';
 import type { StudentGrade } from '../gradebook/student-grade.ts';
 import { lostDecisions } from '../gradebook/lost-decisions.ts';
-import { isOfOtherVariant } from '../gradebook/other-variant.ts';
 import { pointsText } from '../gradebook/points.ts';
 import { shareFailed, type TestStatistics } from '../gradebook/statistics.ts';
 import { distribution } from './distribution.ts';
+import { showsScore } from './imported-score.ts';
 import { html, type Markup, named } from './page/markup.ts';
 import {
   bar,
@@ -101,9 +101,17 @@ function tiles(book: Gradebook): Markup {
       <dt>${name}</dt>
       <dd>${value}${small === '' ? undefined : html` <small>${small}</small>`}</dd>
     </div>`;
+  const tooLate = book.students.filter(
+    ({ attempt, attempts }) => attempt === undefined && attempts.length > 0,
+  ).length;
+  const aboutHandIns = [
+    ...(submissions === handedIn
+      ? []
+      : [`in ${submissions} ${submissions === 1 ? 'submission' : 'submissions'}`]),
+    ...(tooLate === 0 ? [] : [`and ${tooLate} after the last day`]),
+  ];
   return html`<dl class="tiles">
-    ${tile('Students', students)}
-    ${tile('Handed in', handedIn, submissions === handedIn ? '' : `in ${submissions} submissions`)}
+    ${tile('Students', students)} ${tile('Handed in', handedIn, aboutHandIns.join(', '))}
     ${tile('Median', scores === undefined ? '–' : pointsText(scores.median), `of ${pointsText(worthOfRound(book))}`)}
     ${tile('Mean', scores === undefined ? '–' : pointsText(scores.mean))}
     ${scores === undefined ? undefined : tile('From, to', `${pointsText(scores.least)}–${pointsText(scores.most)}`)}
@@ -137,7 +145,7 @@ function hardTest(statistics: TestStatistics): Markup {
 }
 
 function studentsTable(
-  { students, round, rubric: { timeZone }, statistics }: Gradebook,
+  { students, round, rubric, statistics }: Gradebook,
   reportOf: ClassPageOptions['reportOf'],
 ): Markup {
   if (students.length === 0) return html`<p class="quiet">There are none.</p>`;
@@ -185,11 +193,11 @@ function studentsTable(
           <tr>
             ${head('Student')}${sections.length === 0 ? undefined : head('Section')}${hasGroups ? head('Group') : undefined}${head('Points', 'number')}${parts.map(
               (part) => head(`Part ${part}`, 'number'),
-            )}${head('Late', 'number')}${head(`Handed in (${timeZoneName(timeZone)})`)}
+            )}${head('Late', 'number')}${head(`Handed in (${timeZoneName(rubric.timeZone)})`)}
           </tr>
         </thead>
         <tbody>
-          ${students.map((grade) => studentRow(grade, parts, { sections, hasGroups, reportOf, timeZone }))}
+          ${students.map((grade) => studentRow(grade, parts, { sections, hasGroups, reportOf, rubric }))}
         </tbody>
       </table>
     </div>`;
@@ -199,12 +207,12 @@ interface Columns {
   readonly sections: readonly string[];
   readonly hasGroups: boolean;
   readonly reportOf: ClassPageOptions['reportOf'];
-  readonly timeZone: string | undefined;
+  readonly rubric: Gradebook['rubric'];
 }
 
 function studentRow(grade: StudentGrade, parts: readonly string[], columns: Columns): Markup {
   const { student, points, attempt, waiting, comments } = grade;
-  const { sections, hasGroups, reportOf, timeZone } = columns;
+  const { sections, hasGroups, reportOf, rubric } = columns;
   const name = named(student.name);
   const link = reportOf === undefined ? name : html`<a href="${reportOf(grade)}">${name}</a>`;
   const notes = [
@@ -213,7 +221,7 @@ function studentRow(grade: StudentGrade, parts: readonly string[], columns: Colu
     whyUnrun(grade) === undefined ? '' : 'could not be run',
     comments.length === 0 ? '' : 'commented',
   ].filter((text) => text !== '');
-  const score = isOfOtherVariant(grade) ? 'no score' : pointsText(points);
+  const score = showsScore(grade, rubric) ? pointsText(points) : 'no score';
   const days = attempt?.lateness.days ?? 0;
   const none = grade.attempts.length === 0 ? 'no' : 'too late';
   return html`<tr data-section="${student.section ?? ''}">
@@ -226,7 +234,7 @@ function studentRow(grade: StudentGrade, parts: readonly string[], columns: Colu
     ${parts.map((part) => partCell(grade, part))}
     <td class="number" data-value="${days}">${days === 0 ? '' : `${days} d`}</td>
     <td data-value="${attempt?.handIn.handedInAt ?? ''}">
-      ${attempt === undefined ? none : (momentShort(attempt.handIn.handedInAt, timeZone) ?? 'unknown')}
+      ${attempt === undefined ? none : (momentShort(attempt.handIn.handedInAt, rubric.timeZone) ?? 'unknown')}
     </td>
   </tr>`;
 }

@@ -56,7 +56,7 @@ export function distribution({ bins, scores }: Statistics): Markup {
     </svg>
     <p class="quiet">
       Each bar counts the students in a range of points. The dashed line is the median,
-      ${pointsText(scores.median)}; half of the class lies between ${pointsText(scores.quartile1)}
-      and ${pointsText(scores.quartile3)}.
+      ${pointsText(scores.median)}; half of these students lie between
+      ${pointsText(scores.quartile1)} and ${pointsText(scores.quartile3)}.
     </p>`;
 }

@@ -7,12 +7,12 @@ import * as z from 'zod';
 import { rosterLineSchema } from '../class/records.ts';
 import type { Gradebook } from '../gradebook/gradebook.ts';
 import { idChangeSearch } from '../gradebook/id-change.ts';
-import { isOfOtherVariant } from '../gradebook/other-variant.ts';
 import { pointsText } from '../gradebook/points.ts';
 import type { Student } from '../gradebook/roster.ts';
 import type { StudentGrade } from '../gradebook/student-grade.ts';
 import { keyOf } from '../gradebook/student-index.ts';
 import type { FollowUp } from './follow-up.ts';
+import { whyNoScore } from './imported-score.ts';
 import { gradeRecord } from './json-lines.ts';
 
 const GRADES = 'grades.jsonl';
@@ -163,7 +163,7 @@ function fallenSince(all: readonly EarlierGrade[], book: Gradebook): readonly Fo
     const before = earlier.get(keyOf(grade.student.id));
     if (before?.lab !== book.round.lab || before.waiting > 0 || grade.waiting > 0) return [];
     if (grade.points >= before.points) return [];
-    if (isOfOtherVariant(grade)) {
+    if (whyNoScore(grade, book.rubric) !== undefined) {
       const was = pointsText(before.points);
       const why = `${was} → no score. The import files leave the student out, so an uploaded ${was} stays`;
       return { student: grade.student, why };

@@ -18,3 +18,8 @@ export function whyNoScore(
   }
   return isOfOtherVariant(grade) ? grade.attempt?.handIn.problem : undefined;
 }
+
+/** Whether the pages show a number for a student. One that only waits for verdicts is shown as not final. */
+export function showsScore(grade: StudentGrade, rubric: Pick<Rubric, 'nothingHandedIn'>): boolean {
+  return whyNoScore({ ...grade, waiting: 0 }, rubric) === undefined;
+}

@@ -1,11 +1,11 @@
 import type { Gradebook } from '../gradebook/gradebook.ts';
 import { dueFor } from '../gradebook/lateness.ts';
 import type { StudentGrade } from '../gradebook/student-grade.ts';
-import { isOfOtherVariant } from '../gradebook/other-variant.ts';
 import { pointsText, sumOf } from '../gradebook/points.ts';
 import type { Rubric } from '../gradebook/rubric.ts';
 import type { Line } from '../gradebook/score.ts';
 import { commentedTest } from './comments.ts';
+import { showsScore } from './imported-score.ts';
 import { signed } from './score-steps.ts';
 import { html, type Markup, named } from './page/markup.ts';
 import {
@@ -54,30 +54,31 @@ export function studentPage(
   const { titles } = options;
   const tests = reportedTests(grade, 'student');
   const unrun = whyUnrun(grade);
-  const hasScore = !isOfOtherVariant(grade);
+  const hasScore = showsScore(grade, rubric ?? {});
   const timeZone = rubric?.timeZone;
   const body = html`${masthead(round, titles)}
     <main class="narrow">
-      ${hero(grade, rubric)} ${warnings(grade, unrun, round)}
+      ${hero(grade, rubric, hasScore)} ${warnings(grade, unrun, round)}
       ${hasScore ? partsOf(tests, titles, rubric, unrun === undefined) : undefined}
       ${commentsOf(grade, timeZone)}
       ${hasScore ? section('How the score came about', stepsOf(grade)) : undefined}
-      ${unrun === undefined ? failuresOf(tests, round, options) : undefined}
+      ${hasScore && unrun === undefined ? failuresOf(tests, round, options) : undefined}
       ${round.isExam ? undefined : mistakesOf(grade)} ${passedOf(tests)}
       ${attemptsOf(grade, timeZone)} ${proofOf(grade, isAnonymous)}
     </main>`;
   return pageOf({ title: `${grade.student.name} · ${round.name}`, body });
 }
 
-function hero(grade: StudentGrade, rubric: Rubric | undefined): Markup {
+function hero(grade: StudentGrade, rubric: Rubric | undefined, hasScore: boolean): Markup {
   const { student, partners, points, worth, waiting } = grade;
   const others = partners.map((partner) => html`, ${named(partner.name)}`);
   const share = worth === 0 ? 0 : points / worth;
   const percent = worth === 0 ? undefined : html`<span>${Math.round(share * 100)}%</span>`;
-  const score = isOfOtherVariant(grade)
-    ? html`No score yet`
-    : html`<b>${pointsText(points)}</b> of ${pointsText(worth)} points
-        ${percent}${waiting > 0 ? html`<em>not final</em>` : undefined}`;
+  const isExpected = grade.isOpen === true || grade.attempts.length > 0;
+  const score = hasScore
+    ? html`<b>${pointsText(points)}</b> of ${pointsText(worth)} points
+        ${percent}${waiting > 0 ? html`<em>not final</em>` : undefined}`
+    : html`No score${isExpected ? ' yet' : ''}`;
   return html`<div class="hero">
     <div>
       <h1>${named(student.name)}${others}</h1>
@@ -90,7 +91,7 @@ function hero(grade: StudentGrade, rubric: Rubric | undefined): Markup {
 
 /** The time of the hand-in, and the deadline of this student. */
 function handedIn(
-  { attempt, student, partners }: StudentGrade,
+  { attempt, student, partners, isOpen }: StudentGrade,
   rubric: Rubric | undefined,
 ): Markup {
   const due = rubric === undefined ? undefined : dueFor([student, ...partners], rubric);
@@ -98,6 +99,7 @@ function handedIn(
     due === undefined
       ? undefined
       : html` The deadline was ${moment(new Date(due.atMs).toISOString(), rubric?.timeZone)}.`;
+  if (isOpen === true) return html`No hand-in has been matched with you yet.${deadline}`;
   if (attempt === undefined) return html`Nothing was handed in that counts.${deadline}`;
   const { handIn, lateness } = attempt;
   const late =

@@ -47,6 +47,20 @@ test('a student who has no score any more is not said to have 0', async () => {
   ]);
 });
 
+test('a student who loses their only hand-in of a retake is not said to have 0', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'netsplit-earlier-'));
+  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  const retake = {
+    roster: [{ id: 'ada', name: 'Ada' }],
+    verdicts: verdicts('hash-of-ada'),
+    rubric: { nothingHandedIn: 'blank' },
+  } as const;
+  await writeReports(folder, book({ ...retake, handIns: [handIn('ada')] }));
+  expect(changesSinceReports(folder, book(retake)).fallen).toMatchObject([
+    { why: '6 → no score. The import files leave the student out, so an uploaded 6 stays' },
+  ]);
+});
+
 test('a new override is the cause only if it takes points away', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'netsplit-earlier-'));
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));

@@ -68,6 +68,26 @@ it('a hand-in for another variant is no 0 in the statistics, the pages or the da
   expect(count(junitOfClass(all), '<property name="whyNoScore" value="This was made for')).toBe(1);
 });
 
+it.each([
+  ['handed in nothing for a retake', { rubric: { nothingHandedIn: 'blank' } } as const],
+  ['may own a waiting file', { handIns: [handIn('final version')] }],
+])('the pages show no 0 for a student who %s', (_, given) => {
+  const all = book({ roster: [{ id: 'ada', name: 'Ada' }], ...given });
+  const pages = [classPage(all), ...all.students.map((ada) => studentPage(ada, all))];
+  for (const page of pages) {
+    expect(page).toMatch(/no score/i);
+    expect(page).not.toContain('<b>0</b>');
+  }
+});
+
+it('the class page counts a student who handed in after the last day', () => {
+  const all = book({
+    handIns: [handIn('ada', { handedInAt: '2026-10-09T00:00:00Z' }), handIn('bob')],
+    rubric: { dueAt: '2026-10-01T00:00:00Z', closesAfterDays: 1 },
+  });
+  expect(classPage(all)).toMatch(/Handed in<\/dt>\s*<dd>1 <small>and 1 after the last day</);
+});
+
 it('a student with an override for another variant is not told to correct the code', () => {
   const problem = variantProblem({ handout: { variant: 'spring' } }, 'autumn');
   const all = book({
