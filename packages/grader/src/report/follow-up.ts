@@ -73,7 +73,7 @@ function reasonOf(grade: StudentGrade, book: Book): string | undefined {
   const problem = whyUnrunInOneLine(grade);
   if (noScore !== undefined)
     return noScore === problem ? `${problem} (no score)` : `${noScore}: no score`;
-  const score = `${pointsText(grade.points)} points`;
+  const score = inPoints(grade.points);
   if (grade.attempts.length === 0) return `handed in nothing: ${score}`;
   if (grade.attempt === undefined) return `handed in after the last day: ${score}`;
   const most = Math.max(...grade.attempts.map(({ points }) => points));
@@ -188,7 +188,7 @@ function loweredByHand(grade: StudentGrade, book: Book): string | undefined {
   const most = Math.max(...rivals.map(({ pointsByRules = 0 }) => pointsByRules));
   if (most <= points) return undefined;
   const sets = isScoreSet ? 'sets' : 'of a test leaves';
-  return `an override ${sets} ${pointsText(points)} points, and the hand-in earns ${pointsText(most)}`;
+  return `an override ${sets} ${inPoints(points)}, and the hand-in earns ${pointsText(most)}`;
 }
 
 /** The rubric may have changed since the override. */
@@ -207,7 +207,7 @@ function lackOfTime({ tests, points }: StudentGrade): string | undefined {
   const { length } = tests.filter(({ verdict }) => verdict?.why === 'budget');
   return length === 0
     ? undefined
-    : `processor time ran out for ${length} of the tests: ${pointsText(points)} points`;
+    : `processor time ran out for ${length} of the tests: ${inPoints(points)}`;
 }
 
 /** The students who need attention as a table, with their email addresses. */

@@ -132,3 +132,9 @@ test('follow-up.csv does not blame an override for extra credit', () => {
   expect(made.students[0]).toMatchObject({ points: 6, worth: 5 });
   expect(followUps(made)).toEqual([]);
 });
+
+test('follow-up.csv says "1 point"', () => {
+  const decisions = [decision(1, { kind: 'override', student: 'ada', data: { points: 1 } })];
+  const all = book({ handIns: [handIn('ada')], verdicts: verdicts('hash-of-ada'), decisions });
+  expect(followUps(all)[0]?.why).toBe('an override sets 1 point, and the hand-in earns 6');
+});
