@@ -3,54 +3,39 @@
 import { basename } from 'node:path';
 import type { HandIn } from '../class/records.ts';
 import { canvasUpload } from '../intake/platforms/canvas.ts';
+import { keyOf } from './student-index.ts';
 
 const CLOCKS: readonly ((handIn: HandIn) => number)[] = [
   ({ handedInAt }) => Date.parse(handedInAt ?? ''),
   ({ localTime }) => Date.parse(localTime === undefined ? '' : `${localTime}Z`),
 ];
 
-/** The number of a hand-in among those of its name, and its index in the list. */
-interface Place {
-  readonly attempt: number;
-  readonly index: number;
-}
-
-/** Sorts hand-ins by time if all have a time, else by the number of the attempt. */
+/** Sorts hand-ins by time if all have a time. Otherwise they stay in the order in which they were taken in. */
 export function inOrder(handIns: readonly HandIn[]): readonly HandIn[] {
   const clock = CLOCKS.find((timeOf) => handIns.every((handIn) => !Number.isNaN(timeOf(handIn))));
-  const renamed = placesAcrossNames(handIns);
-  return handIns
-    .map((handIn, index) => ({
-      handIn,
-      ...(renamed.get(handIn) ?? { attempt: handIn.attempt, index }),
-    }))
-    .toSorted(
-      (one, other) =>
-        (clock === undefined ? 0 : clock(one.handIn) - clock(other.handIn)) ||
-        one.attempt - other.attempt ||
-        one.index - other.index,
-    )
-    .map(({ handIn }) => handIn);
+  const ordered = withRenamedUploadsTogether(byAttemptWithinNames(handIns));
+  return clock === undefined
+    ? ordered
+    : ordered.toSorted((one, other) => clock(one) - clock(other));
 }
 
-/**
- * After a change of name, Canvas renames a student's files, and their attempts count from 1 again. This counts on instead. An upload
- * that is there under both names keeps its first place.
- */
-function placesAcrossNames(handIns: readonly HandIn[]): ReadonlyMap<HandIn, Place> {
-  const places = new Map<HandIn, Place>();
-  for (const [canvasId, own] of Map.groupBy(handIns, ({ who }) => who?.canvasId)) {
-    if (canvasId === undefined || own.every(({ student }) => student === own[0]?.student)) continue;
-    const byUpload = new Map<string, Place>();
-    for (const handIn of own) {
-      const upload = `${canvasUpload(basename(handIn.path))} ${handIn.submission}`;
-      const place = byUpload.get(upload) ?? {
-        attempt: byUpload.size + 1,
-        index: handIns.indexOf(handIn),
-      };
-      byUpload.set(upload, place);
-      places.set(handIn, place);
-    }
-  }
-  return places;
+/** Each name counts its attempts from 1, so their numbers order only the hand-ins of one name. */
+function byAttemptWithinNames(handIns: readonly HandIn[]): readonly HandIn[] {
+  const byName = Map.groupBy(
+    handIns.toSorted((one, other) => one.attempt - other.attempt),
+    ({ student }) => keyOf(student),
+  );
+  return handIns.flatMap(({ student }) => byName.get(keyOf(student))?.shift() ?? []);
+}
+
+/** After a change of name, Canvas renames a student's files. An upload that is there under both names keeps its first place. */
+function withRenamedUploadsTogether(handIns: readonly HandIn[]): readonly HandIn[] {
+  const uploadOf = ({ who, path, submission }: HandIn): string | undefined =>
+    who?.canvasId && `${who.canvasId} ${canvasUpload(basename(path))} ${submission}`;
+  const firstOf = (handIn: HandIn): HandIn => {
+    const upload = uploadOf(handIn);
+    const first = handIns.find((other) => upload !== undefined && uploadOf(other) === upload);
+    return first === undefined || first.student === handIn.student ? handIn : first;
+  };
+  return [...Map.groupBy(handIns, firstOf).values()].flat();
 }

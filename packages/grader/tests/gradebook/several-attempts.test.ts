@@ -45,6 +45,30 @@ describe('the hand-in that counts', () => {
     expect(graded({ roster, handIns }).unclaimed).toEqual([]);
   });
 
+  test('is the one after a change of name on Moodle, and it gets the time of the worksheet', () => {
+    const of = (name: string, attempt: number, submission: string) =>
+      handIn(`${name}_104`, { attempt, submission, who: { name, moodleParticipant: '104' } });
+    const one = graded({
+      roster: [{ ...ANN, name: 'Ann King', moodleParticipant: '104' }],
+      handIns: [of('Ann Lee', 1, 'wrong'), of('Ann Lee', 2, 'wrong'), of('Ann King', 1, 'right')],
+      facts: [{ name: ANN.email, handedInAt: IN_TIME }],
+    });
+    expect(one.students[0]?.attempt?.handIn).toMatchObject({
+      submission: 'right',
+      handedInAt: IN_TIME,
+    });
+  });
+
+  test.each([1, 2])('is a mailed one that was graded after %d uploads', (uploads) => {
+    const handIns = [
+      ...Array.from({ length: uploads }, (_, at) =>
+        handIn('alee7', { attempt: at + 1, submission: 'wrong' }),
+      ),
+      handIn('Ann Lee', { submission: 'right' }),
+    ];
+    expect(pointsOf(graded({ handIns }))).toBe(6);
+  });
+
   test('is found by its number on Brightspace after a change of name', () => {
     const of = (name: string, submission: string, localTime: string) =>
       handIn(`${name}_18`, { submission, localTime, who: { name, brightspaceId: '18' } });
@@ -123,7 +147,7 @@ describe('follow-up.csv names a student', () => {
 
   test('whose better hand-in has another name and no time', () => {
     const first = handIn('alee7', { submission: 'wrong' });
-    const handIns = [first, { ...first, attempt: 2 }, handIn('al', { submission: 'right' })];
+    const handIns = [handIn('al', { submission: 'right' }), first, { ...first, attempt: 2 }];
     expect(whyOf(graded({ handIns }))).toContain('times are missing, and al would earn 6');
   });
 
