@@ -82,7 +82,7 @@ function paintShade(surface: Surface, span: FaultSpan): void {
   }
 }
 
-/** The label of a short fault may reach beyond its bar, up to the next bar of its row. */
+/** The label of a short fault stands behind its bar. Without room there, it begins in the bar, and ends at the next bar of its row. */
 function paintBar(
   surface: Surface,
   span: Pick<FaultSpan, 'label' | 'from' | 'to' | 'row'>,
@@ -106,7 +106,9 @@ function paintBar(
   context.textBaseline = 'middle';
   context.textAlign = 'left';
   const middle = (top + bottom) / 2;
-  context.translate(geometry.x(from + 7, middle), geometry.y(from + 7, middle));
+  const needed = context.measureText(span.label).width + 9;
+  const start = (needed > to - from && needed <= end - to ? to : from) + 7;
+  context.translate(geometry.x(start, middle), geometry.y(start, middle));
   if (geometry.frame.isVertical) context.rotate(Math.PI / 2);
   context.fillText(fitted(span.label, room, context), 0, 0.5);
   context.restore();
