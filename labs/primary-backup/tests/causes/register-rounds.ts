@@ -71,7 +71,7 @@ export function missedRead(cluster: Service, { kind, event }: Violation): Findin
     sentence,
     at: earlier,
     advice:
-      'A writer may have reached few servers so far. A reader has to bring the value to a majority of all servers before it answers. It may leave that out only if a majority of all servers has answered with that very number.',
+      'A writer may have reached few servers so far. A reader has to bring the value to a majority of all servers before it answers. It may leave that out only if a majority of all servers has answered with the same number and the same writer.',
   };
 }
 

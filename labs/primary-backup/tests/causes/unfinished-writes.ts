@@ -6,6 +6,9 @@ import type { Asked, Service } from '../service-types.ts';
 import { explainedSimilarWrites } from './explained-examples.ts';
 import type { Finding } from './explained.ts';
 
+const ONE_ORDER =
+  'Both writes have the same number. A reader chooses among its answers by number and then by writer, never by the order of arrival: a server decides in the same way, so let both call one function. If they do, check that the writer in that comparison is the one that came with the value, and not the sender of the message.';
+
 interface Read {
   readonly reader: NodeId;
   readonly result: string;
@@ -13,6 +16,8 @@ interface Read {
   readonly end: number;
   readonly servers: string;
   readonly asksTwice: boolean;
+  /** The servers that replied to a message which the reader sent after its first answer. */
+  readonly confirmers: readonly NodeId[];
 }
 
 function readOf(cluster: Service, { id, node, response }: Asked): Read | undefined {
@@ -23,14 +28,17 @@ function readOf(cluster: Service, { id, node, response }: Asked): Read | undefin
     (act) => act.node === node && act.event <= end && cluster.happenedBefore(begin, act.sentBy),
   );
   const from = replies[0]?.event ?? end;
+  const second = cluster.sent((act) => act.node === node && act.event >= from && act.event < end);
+  const confirmations = replies.filter(({ sentBy }) =>
+    second.some(({ event }) => cluster.happenedBefore(event, sentBy)),
+  );
   return {
     reader: node,
     result: response.result,
     end,
     servers: [...new Set(replies.map((reply) => reply.from))].toSorted().join(' and '),
-    asksTwice: cluster
-      .sent()
-      .some((act) => act.node === node && act.event >= from && act.event < end),
+    asksTwice: second.length > 0,
+    confirmers: [...new Set(confirmations.map((reply) => reply.from))],
   };
 }
 
@@ -105,9 +113,16 @@ function mixedWrites(cluster: Service, { kind }: Violation): Finding | undefined
   }
   const [changed] = writes.flatMap((write) => changedWriter(cluster, write, reader) ?? []);
   if (changed?.sentence !== undefined) return told(changed.sentence, changed.advice);
+  const half = reads.slice(0, 2).find(({ confirmers }) => confirmers.length === 1);
+  if (half !== undefined) {
+    return told(
+      `${reader} answered at #${half.end}, when only ${half.confirmers[0]} had confirmed the writing back`,
+      `A reader may count a server without asking it again only if that server has answered with the same number and the same writer. If yours does so, look at how it chooses. ${ONE_ORDER}`,
+    );
+  }
   return told(
     `${reader} wrote back each time, so reader and servers do not agree on the later write`,
-    'Both writes have the same number. A reader chooses among its answers by number and then by writer, never by the order of arrival: a server decides in the same way, so let both call one function. If they do, check that the writer in that comparison is the one that came with the value, and not the sender of the message.',
+    ONE_ORDER,
   );
 }
 
