@@ -16,6 +16,7 @@ describe('in a class', () => {
     ['#count = 0;', '4:1 `#count` cannot be copied', 'write `private count`'],
     ['#bump() {}', '`#bump` cannot be copied', 'this.bump'],
     ['static readonly seen = new Set();', 'the static field `seen`', 'without `static`'],
+    ['static readonly first: number;', '`first` has no value', 'give it its value here'],
     ['static total = 0;', 'the static field `total`', 'without `static`'],
     ['static { }', 'a static block', 'onStart()'],
     ['accessor size = 1;', '`accessor size`', 'a plain field'],

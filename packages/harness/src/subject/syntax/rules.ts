@@ -79,6 +79,20 @@ function member(node: SyntaxNode): readonly Refusal[] {
       ),
     ];
   }
+  if (
+    isField &&
+    node['static'] === true &&
+    node['readonly'] === true &&
+    child(node, 'value') === undefined
+  ) {
+    return [
+      refusal(
+        node,
+        `the static field \`${name}\` has no value`,
+        'give it its value here if it never changes, or make it a field without `static`',
+      ),
+    ];
+  }
   const isConstant = node['readonly'] === true && isUnchangeable(child(node, 'value'));
   if (isField && node['static'] === true && !isConstant) {
     return [
