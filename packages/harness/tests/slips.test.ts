@@ -52,6 +52,7 @@ test.each([
     'this.list.forEach(this.onStart);',
     'forEach calls onStart without its `this`: pass an arrow function that calls this.onStart(…)',
   ],
+  ['if (n) this.onStart;', 'this name alone does nothing: to call a method, add parentheses'],
   ['if (this.view = 0) f();', 'this condition assigns a value: compare with ==='],
   [
     'f([term, index] >= own);',
@@ -121,6 +122,17 @@ test.each([
   'unknown syntax',
 ])('%s is no slip', (statements) => {
   expect(slipsOf(statements)).toEqual([]);
+});
+
+test.each([
+  ['this.table.from = message.n;', ['write this.table[from]']],
+  ['this.table[from] = message.n; this.table.n = message.n;', []],
+  ['this.table.from = from; this.latest.from = message.first;', []],
+])('an object as a table of senders: %s', (statements, cures) => {
+  const text = `class S { table = {}; latest = { from: 0 }; onMessage(from, message) { ${statements} } }`;
+  expect(findSlips([{ path: '', name: 'src/index.ts', text }]).map(({ cure }) => cure)).toEqual(
+    cures,
+  );
 });
 
 test.each([

@@ -66,6 +66,8 @@ function unusedResult(node: SyntaxNode): Slip | undefined {
       what: `the result of ${String(at['operator'])} is not used`,
       cure: 'add a return, or assign with =',
     };
+  if (at.type === 'MemberExpression' && child(at, 'object')?.type === 'ThisExpression')
+    return { at, what: 'this name alone does nothing', cure: 'to call a method, add parentheses' };
   const { receiver, method = '' } = methodCall(at) ?? {};
   if (!COPYING.has(method) || receiver?.type === 'ThisExpression') return undefined;
   return {

@@ -3,6 +3,7 @@
 import type { SourceFile } from '../subject/check.ts';
 import type { Problem } from '../subject/problem.ts';
 import { collectionSlips } from './collections.ts';
+import { dottedKeySlips } from './dotted-keys.ts';
 import { emptyCatchSlips } from './empty-catches.ts';
 import { expressionSlips } from './expressions.ts';
 import { loopSlips } from './loops.ts';
@@ -27,6 +28,7 @@ export function findSlips(files: readonly SourceFile[]): readonly Problem[] {
         ...expressionSlips(node),
         ...mistypedSlips(node),
         ...collectionSlips(node),
+        ...dottedKeySlips(node),
         ...looseMethodSlips(node),
         ...takenMethodSlips(node),
         ...emptyCatchSlips(node),
