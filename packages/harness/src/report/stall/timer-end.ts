@@ -104,6 +104,14 @@ function timerEndAt(
       advice: `Let ${node} set the timer again in onTimer, until the answer is there.${silence}`,
     };
   }
+  const onlyCancels = end.effects.every((effect) => effect.do === 'cancel');
+  if (end.kind === 'message' && onlyCancels && (end.state ?? []).length === 0) {
+    return {
+      end,
+      said: `cancelled the timer for it at #${end.n}`,
+      advice: `At #${end.n}, ${node} cancelled the timer and did nothing else with the message. Cancel a timer only when its own request is answered: check first that the message is that answer.`,
+    };
+  }
   const other = end.effects.find((effect) => effect.do === 'respond' && effect.id !== asked.id);
   const when =
     other?.do === 'respond' ? `, when it had the answer to ${requestIn(other, trace)}` : '';

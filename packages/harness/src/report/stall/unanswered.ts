@@ -1,4 +1,5 @@
 import { nameOf, type NodeId, type Trace, type TraceEvent } from '@netsplit/simulator';
+import { cancelledForAnother } from './cancelled-timer.ts';
 import { givenUpEarly, renumberedAttempts } from './changed-attempts.ts';
 import { didNothing } from '../events/did-nothing.ts';
 import { droppedId } from './dropped-id.ts';
@@ -73,7 +74,9 @@ export function whyUnanswered(
     renumberedAttempts(asked, trace) ??
     unheard(asked, own, trace) ??
     (hasNoTimer
-      ? (lostReply(asked, own, trace) ?? lastWord(asked, own, trace))
+      ? (lostReply(asked, own, trace) ??
+        cancelledForAnother(asked, own, trace) ??
+        lastWord(asked, own, trace))
       : (abandoned(asked, own, trace) ?? patient(asked, own, { trace, withinMs })))
   );
 }
