@@ -1,9 +1,7 @@
 // Reports on a beginner's code, whose messages have no field `kind`.
 
-import { loadSubject, runTests } from '@netsplit/harness';
-import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { testsOf } from './edited-reference.ts';
+import { reportOn } from './first-contact-designs.ts';
 
 const PLAIN = `import { Node } from '@netsplit/simulator/node';
 export class Client extends Node {
@@ -161,12 +159,3 @@ const SENDS_ALL_AGAIN = `onTimer() {
   this.timerIsSet = Object.keys(this.todo).length > 0;
   if (this.timerIsSet) this.setTimer('all', 50);
 }`;
-
-async function reportOn(code: string, id: string): Promise<string | undefined> {
-  const labDir = join(import.meta.dirname, '../../labs/first-contact');
-  const edited = new Map([[join(labDir, 'solution/index.ts'), code]]);
-  const subject = await loadSubject({ labDir, source: 'solution', edited });
-  const tests = (await testsOf('first-contact')).filter((one) => one.id === id);
-  const [result] = await runTests({ tests, subject, twice: false });
-  return result?.failure?.text;
-}

@@ -47,7 +47,7 @@ const SHOWS_STALLS: Readonly<Record<Part, string>> = { A: 'A6', B: 'B8', C: 'C6'
 const ADVICE: Readonly<Record<NodeId, string>> = {
   c1: 'When the client responds, let it delete the request from all its fields. It needs no list of answered numbers: a reply whose number is not open is a second reply.',
   [SERVER]:
-    'When the server forgets an answer, let it delete the request from all its fields. It needs no list of old numbers: one number for each client tells the old from the new.',
+    'When the server forgets an answer, let it delete the request from all its fields. It needs no list of old numbers: one number for each client tells the old from the new. A request that has waited is deleted in its turn, under its own number.',
 };
 
 type Fields = ReturnType<Exchange['inspect']>;

@@ -18,14 +18,24 @@ import {
   whyLateRepliesFail,
 } from './causes/copies.ts';
 import { endlessExchange } from './causes/endless-exchange.ts';
+import { firstEchoLacksAValue } from './causes/first-echo.ts';
 import { eachTimerRepeatsAll, retriesAtOnce } from './causes/floods.ts';
 import { namedTimerSendsNothing } from './causes/idle-timers.ts';
 import { LONGEST_PAUSE_MS, longFirstTimer } from './causes/long-timer.ts';
-import { adviceOnSilentServer, whyLate, whyStarved, whyUnanswered } from './causes/missing-step.ts';
+import {
+  adviceOnSilentClient,
+  adviceOnSilentServer,
+  hasLostAnId,
+  whyLate,
+  whyStarved,
+  whyUnanswered,
+} from './causes/missing-step.ts';
 import { retryHasItsNumberAsText } from './causes/number-as-text.ts';
 import { copyAfterADeletion } from './causes/old-copies.ts';
+import { answeredStaysInTheQueue, queueIsEmpty } from './causes/queues.ts';
 import { clientGotARequest } from './causes/receivers.ts';
 import { replyHasAnotherNumber, retryIsANewRequest, timerFindsNothing } from './causes/retries.ts';
+import { clientsShareTheirNumbers } from './causes/silent-server.ts';
 import {
   ANSWER_WITHIN_MS,
   answered,
@@ -60,13 +70,16 @@ const aRequestIsAnswered = labTest<FirstContact>({
     const cluster = exchange(subject, { invariants: [noEchoIsMixedUp] });
     const hello = cluster.request('c1', { kind: 'echo', text: 'hello' });
     const world = cluster.request('c1', { kind: 'echo', text: 'world' });
-    await cluster.runFor(1000);
+    await cluster.runFor(ROUND_TRIP_MS + 1);
+    // The test has failed already if an id is lost. The timer of that request may cause an error that hides the loss.
+    if (!hasLostAnId(cluster)) await cluster.runFor(1000 - cluster.nowMs);
     // Nothing is lost here, so the first message that is missing shows which handler to write next.
     const asked = cluster.delivered(({ node }) => node === SERVER);
     cluster.expect(
       asked.length > 0,
       `c1 was asked for two echoes, and no word of it came to ${SERVER}`,
       world,
+      adviceOnSilentClient(cluster),
     );
     const [reply] = cluster.delivered(({ node }) => node === 'c1');
     cluster.expect(
@@ -290,7 +303,16 @@ async function expectRequestsForgotten(subject: Subject<FirstContact>): Promise<
 }
 
 export const partA: readonly LabTest[] = [
-  ...explained(explainedStops([aRequestIsAnswered], clientGotARequest), bareResponse),
+  ...explained(
+    explainedStops(
+      [aRequestIsAnswered],
+      clientGotARequest,
+      firstEchoLacksAValue,
+      answeredStaysInTheQueue,
+      queueIsEmpty,
+    ),
+    bareResponse,
+  ),
   ...explained(
     [aLostRequestIsSentAgain],
     timerFindsNothing,
@@ -307,7 +329,7 @@ export const partA: readonly LabTest[] = [
     copyGetsNoText,
   ),
   ...explainedStops(
-    [anAnswerEndsTheRetries],
+    explained([anAnswerEndsTheRetries], clientsShareTheirNumbers),
     retryIsANewRequest,
     smallestOfNone,
     clientGotARequest,

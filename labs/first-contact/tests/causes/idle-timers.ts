@@ -48,7 +48,8 @@ export function timerIsGone(
   if (idle === undefined) {
     return {
       sentence: stall,
-      at: operation,
+      // The timer ended at the latest in the last event of c1.
+      at: cluster.acts.findLast(({ node }) => node === 'c1'),
       advice: `Follow the timer for ${operation.id}. Call cancelTimer only with the name of the request that is answered. If the timer has fired, onTimer has to find the request by its name, send it and set the timer again.`,
     };
   }

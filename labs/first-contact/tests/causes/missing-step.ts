@@ -6,7 +6,10 @@ import type { FirstContact } from '../../contract.ts';
 import { ROUND_TRIP_MS, SERVER } from '../../given.ts';
 import type { Asked, Exchange, ExchangeAct } from '../exchange.ts';
 import { givesUpEarly } from './gives-up-early.ts';
-import { risingFields } from './message-fields.ts';
+import { carries, risingFields } from './message-fields.ts';
+import { neverLeftTheQueue } from './queues.ts';
+import { adviceOnOneOfTwo } from './silent-server.ts';
+import { adviceOnRepeatedNumber } from './wrong-numbers.ts';
 
 type Cause = StallCause<FirstContact>;
 
@@ -14,7 +17,7 @@ const NO_REPLY =
   'Follow that message through Server.onMessage, and find why it does not reach this.send(from, …). Does the server look ' +
   "for the right kind? In the starter, message.kind is 'ask', and message.request.kind is 'echo'. " +
   'If the server takes requests in turn (part C), compare the number in the message with the one that it waits for: ' +
-  'both ends begin with the same number, count up by 1, and keep their count.';
+  'both ends begin with the same number, count up by 1, and keep their count. A request with the number that is due is no copy: < is not <=.';
 const WRONG_RECEIVER =
   'In Server.onMessage, send the answer to the node that asked: this.send(from, …).';
 const NO_RESPONSE =
@@ -39,6 +42,27 @@ function mentions(value: unknown, id: string): boolean {
   return parts.some((part) => mentions(part, id));
 }
 
+/** Whether the text of an open echo came back to c1, and c1 had its id neither in a field nor in the reply. */
+export function hasLostAnId(cluster: Exchange): boolean {
+  return cluster.operations.some(
+    ({ id, request, answered }) =>
+      !answered &&
+      request.kind === 'echo' &&
+      cluster.delivered(
+        ({ node, message }) =>
+          node === 'c1' && carries(message, request.text) && !mentions(message, id),
+      ).length > 0 &&
+      !hasId(cluster, id),
+  );
+}
+
+/** Advice for a client that has stored a request, and has sent nothing. */
+export function adviceOnSilentClient(cluster: Exchange): string | undefined {
+  if (cluster.sent().length > 0 || !cluster.operations.some(({ id }) => hasId(cluster, id)))
+    return undefined;
+  return 'c1 has stored a request, and has sent nothing. Let Client.onRequest send it: this.send(SERVER, …). If your code has that call, check each condition before it: after push, a list has the length 1, not 0. A method runs only with parentheses after its name.';
+}
+
 /** Advice for a server from which no message came back. */
 export function adviceOnSilentServer(cluster: Exchange): string {
   return cluster.sent(({ node }) => node === SERVER).length === 0 ? NO_REPLY : WRONG_RECEIVER;
@@ -57,13 +81,16 @@ export function whyUnanswered(cluster: Exchange, operation: Asked): Cause {
   const request = arrivalWithout(cluster, SERVER, 'sent');
   if (request !== undefined) {
     const sentence = `${id} has no answer: ${SERVER} got a message of c1 at #${request.event}, and sent nothing back`;
-    return { sentence, at: request, advice: NO_REPLY };
+    const advice = adviceOnRepeatedNumber(cluster, operation) ?? adviceOnOneOfTwo(cluster, request);
+    return { sentence, at: request, advice: advice ?? NO_REPLY };
   }
-  return {
-    sentence: `${id} has no answer, and c1 has stopped sending`,
-    at: operation,
-    advice: `Check that c1 sends every request, also while another one is open, and that ${SERVER} replies to c1 for each.`,
-  };
+  return (
+    neverLeftTheQueue(cluster, operation) ?? {
+      sentence: `${id} has no answer, and c1 has stopped sending`,
+      at: operation,
+      advice: `Check that c1 sends every request, also while another one is open, and that ${SERVER} replies to c1 for each.`,
+    }
+  );
 }
 
 /** Finds the node that delayed the answer to a request of c1. For a run without faults. */
@@ -80,6 +107,8 @@ export function whyLate(cluster: Exchange, operation: Asked): Cause {
     const sentence = `${late}: ${SERVER} sent a message to itself at #${astray.event}`;
     return { sentence, at: astray, advice: WRONG_RECEIVER };
   }
+  const repeated = adviceOnRepeatedNumber(cluster, operation);
+  if (repeated !== undefined) return { sentence: late, at: operation, advice: repeated };
   const request = arrivalWithout(cluster, SERVER, 'sent');
   if (request !== undefined) {
     return {

@@ -1,7 +1,9 @@
 import { invariant } from '@netsplit/harness';
 import type { FirstContact } from '../../contract.ts';
 import { adviceOnChangedRetry } from '../causes/changed-retry.ts';
+import { adviceOnUnsentAnswer } from '../causes/queues.ts';
 import { adviceOnRepliesOfOneEvent } from '../causes/replies-of-one-event.ts';
+import { adviceOnRenumberedReply, adviceOnRepeatedNumber } from '../causes/wrong-numbers.ts';
 import { type Asked, type Exchange, told } from '../exchange.ts';
 
 // Part A: each echo gets its own text back.
@@ -47,7 +49,11 @@ function adviceOnWrongEcho(cluster: Exchange, operation: Asked): string | undefi
   if (owner.node !== node)
     return `That is the text of ${owner.id}, a request of ${owner.node}. Two clients use the same numbers: let the server keep them apart, and reply to the client that asked.`;
   const cause =
-    adviceOnChangedRetry(cluster, operation) ?? adviceOnRepliesOfOneEvent(cluster, operation);
+    adviceOnChangedRetry(cluster, operation) ??
+    adviceOnRepliesOfOneEvent(cluster, operation) ??
+    adviceOnUnsentAnswer(cluster, operation, owner) ??
+    adviceOnRepeatedNumber(cluster, operation) ??
+    adviceOnRenumberedReply(cluster, operation, owner);
   if (cause !== undefined) return `That is the text of ${owner.id}. ${cause}`;
   return owner.answered
     ? `That is the text of ${owner.id}, which was answered before. Never give a number to a second request, and ignore a reply whose number is not open.`
