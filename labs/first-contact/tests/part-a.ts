@@ -35,7 +35,11 @@ import { copyAfterADeletion } from './causes/old-copies.ts';
 import { answeredStaysInTheQueue, queueIsEmpty } from './causes/queues.ts';
 import { clientGotARequest } from './causes/receivers.ts';
 import { replyHasAnotherNumber, retryIsANewRequest, timerFindsNothing } from './causes/retries.ts';
-import { clientsShareTheirNumbers } from './causes/silent-server.ts';
+import {
+  clientsShareTheirNumbers,
+  forgotForAnotherClient,
+  secondClientHasNoRecord,
+} from './causes/silent-server.ts';
 import {
   ANSWER_WITHIN_MS,
   answered,
@@ -334,7 +338,13 @@ export const partA: readonly LabTest[] = [
     smallestOfNone,
     clientGotARequest,
     copyAfterADeletion,
+    secondClientHasNoRecord,
   ),
   ...explainedStops([aPartitionOnlyDelays], eachTimerRepeatsAll, retriesAtOnce, pauseOverflows),
-  explainedTest(everyRequestIsAnswered, copyIsTakenForOld),
+  explainedTest(
+    everyRequestIsAnswered,
+    copyIsTakenForOld,
+    forgotForAnotherClient,
+    clientsShareTheirNumbers,
+  ),
 ];

@@ -135,7 +135,7 @@ export const neverDeletes: Explainer<FirstContact> = (cluster, { event, advice }
   return {
     sentence: `The numbers in the messages of c1 rose (${rising.join(', ')}), and ${SERVER} still counts every answer`,
     advice:
-      'If one of these numbers confirms answers, the client does its part. Let the server delete the answers below it, and count those that are left. Check that it reads the number under the name that the client sends. If the server keeps that number in a field, the field has to rise with it: Math.max, not Math.min. If you have the loop that deletes, check what it visits: for…in and Object.keys find nothing in a Map, and for…of gives pairs. Use `for (const number of answers.keys())` and `answers.delete(number)`. Code that stores undefined under a number keeps that entry, and still counts it.',
+      'If one of these numbers confirms answers, the client does its part. Let the server delete the answers below it, and count those that are left. Check that it reads the number under the name that the client sends. If the server keeps that number in a field, the field has to rise with it: Math.max, not Math.min. If you have the loop that deletes, check what it visits: for…in and Object.keys find nothing in a Map, and for…of gives pairs. Use `for (const number of answers.keys())` and `answers.delete(number)`. A loop that counts has to begin at the old number, and delete needs the same key as set. Code that stores undefined under a number keeps that entry, and still counts it.',
   };
 };
 

@@ -1,6 +1,6 @@
 // Part A. Explains a message without a reply by the messages to which the server did reply.
 
-import type { Explainer, StallCause } from '@netsplit/harness';
+import type { Explainer, StallCause, StopExplainer } from '@netsplit/harness';
 import type { FirstContact } from '../../contract.ts';
 import { SERVER } from '../../given.ts';
 import type { Asked, Exchange, ExchangeAct } from '../exchange.ts';
@@ -57,6 +57,9 @@ export function forgotTheFirstOfTwo(cluster: Exchange): StallCause<FirstContact>
   };
 }
 
+const FOR_EACH_CLIENT =
+  'Each client counts its own requests, so all clients use the same numbers. Let the server keep its numbers and answers for each client separately, for example in a Map under from.';
+
 /** Finds a server that replied to one client, and never to the same numbers from another. */
 export const clientsShareTheirNumbers: Explainer<FirstContact> = (cluster, { kind, advice }) => {
   const open = cluster.operations.find(({ answered }) => !answered);
@@ -74,8 +77,44 @@ export const clientsShareTheirNumbers: Explainer<FirstContact> = (cluster, { kin
   return {
     sentence: `${SERVER} replied to ${numbers} from ${served.from} at #${served.event}, and never to the same from ${open.node}`,
     at,
-    advice:
-      'Each client counts its own requests, so all clients use the same numbers. Let the server keep its numbers and answers for each client separately, for example in a Map under from.',
+    advice: FOR_EACH_CLIENT,
+  };
+};
+
+/** Finds a server that replied to an echo, then got messages only from other clients, and ignores the copies since. */
+export const forgotForAnotherClient: Explainer<FirstContact> = (cluster, { kind, advice }) => {
+  const open = cluster.operations.find(({ answered }) => !answered);
+  if (kind !== 'stalled' || advice !== undefined || open === undefined) return undefined;
+  const [first, ...retries] = arrivalsOf(cluster, open);
+  const [at] = retries;
+  if (first === undefined || at === undefined || !hasReplied(cluster, first)) return undefined;
+  if (JSON.stringify(at.message) !== JSON.stringify(first.message)) return undefined;
+  if (retries.some((act) => hasReplied(cluster, act))) return undefined;
+  const between = cluster.delivered(
+    ({ node, event }) => node === SERVER && event > first.event && event < at.event,
+  );
+  const [other] = between;
+  if (other === undefined || between.some(({ from }) => from === open.node)) return undefined;
+  return {
+    sentence: `${SERVER} replied to ${open.id} of ${open.node} at #${first.event}, then got a message of ${other.from} at #${other.event}, and replies to no copy of ${open.id}`,
+    at,
+    advice: `If A3 passes, the message of ${other.from} has changed what the server keeps for ${open.node}. ${FOR_EACH_CLIENT}`,
+  };
+};
+
+/** Finds a server that has served one client, and misses a value at the first message of another. For a run in which messages keep their order. */
+export const secondClientHasNoRecord: StopExplainer<FirstContact> = (cluster, violation) => {
+  if (violation.kind !== 'code' || violation.node !== SERVER) return undefined;
+  if (violation.handler !== 'onMessage' || !violation.sentence.includes('undefined'))
+    return undefined;
+  const served = cluster.delivered(({ node }) => node === SERVER);
+  const at = cluster.sent(({ to }) => to === SERVER)[served.length];
+  if (at === undefined || served[0] === undefined) return undefined;
+  if (served.some(({ from }) => from === at.node)) return undefined;
+  return {
+    sentence: `this is the first message of ${at.node}, and ${SERVER} has heard only from ${served[0].from}`,
+    at,
+    advice: FOR_EACH_CLIENT,
   };
 };
 

@@ -44,7 +44,7 @@ export const anAnswerNamesItsCounter = invariant<FirstContact>(
       return report(
         `${told(operation)}: the answer is { kind: 'count', counter, value }, and value is a number`,
         act,
-        'Look at the value that the client gives to this.respond. It has to be a Count (see contract.ts), for an addition and for a reading.',
+        'Look at the value that the client gives to this.respond. It has to be a Count (see contract.ts), for an addition and for a reading. A counter that nobody has added to has the value 0.',
       );
     }
     if (response.counter === request.counter) return;
