@@ -107,7 +107,7 @@ function leftTimer(end: TraceEvent, trace: Trace): ErrorCause | undefined {
   return {
     events: [forgot.event],
     conclusion: `At #${forgot.event.n} ${end.node} removed ${forgot.what}, and its timer '${end.timer}' went on running`,
-    advice: `If the line needs ${forgot.what}, cancel the timer where you remove that: this.cancelTimer('${end.timer}'). The name has to be this string. Or let onTimer return if the entry is gone.`,
+    advice: `If the line needs ${forgot.what}, cancel the timer where you remove that: this.cancelTimer('${end.timer}'). If you have such a call, check that it runs, and that it gets exactly this string. Or let onTimer return if the entry is gone.`,
   };
 }
 
