@@ -56,7 +56,8 @@ const aLongAbsence = labTest<Raft>({
   title:
     'a follower that was down for twelve seconds catches up, and a leader never gives up on it',
   reading: { work, section: '§5.5' },
-  guide: 'A leader never gives up on a follower. Send it every heartbeat, however many were lost.',
+  guide:
+    'A leader never gives up on a follower. Send it every heartbeat, however many were lost. If you pause a follower until its reply, let a heartbeat end the pause, and send the entries again.',
   run: async (subject) => {
     const cluster = raftCluster(subject, { invariants, maxEvents: 400_000 });
     // It has not voted yet, so it needs no disk.
