@@ -272,6 +272,21 @@ test.each([
     expect(await verdictsWith(edits, id)).toEqual(PASSED);
 });
 
+const SNAPSHOT_AT_ONCE: Edit = [
+  'compaction.ts',
+  'entriesFrom(state.log, index + 1));',
+  `entriesFrom(state.log, index + 1));
+   for (const [follower, progress] of state.role.kind === 'leader' ? state.role.followers : [])
+     if (progress.isProbing && progress.nextIndex <= index) sendSnapshot(step, follower, progress);`,
+];
+
+test.each(['D54', 'E2.18', 'F2.23'])(
+  '%s accepts a leader that sends a new snapshot at once',
+  async (id) => {
+    expect(await verdictsWith([SNAPSHOT_AT_ONCE], id)).toEqual(PASSED);
+  },
+);
+
 test('A8 accepts a server whose messages of an old term wait for a sync', async () => {
   expect(await verdictsWith(SYNC_ON_A_TIMER, 'A8', [3])).toEqual(['passed']);
 });

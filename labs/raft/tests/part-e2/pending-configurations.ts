@@ -51,7 +51,11 @@ async function snapshotAroundAChange(
   // This change cannot be committed before s3 has the snapshot.
   cluster.request(leader, { kind: 'remove-server', server: removed });
   await cluster.runFor(10);
-  if (when === 'during') await takeSnapshots();
+  if (when === 'during') {
+    await takeSnapshots();
+    // A leader may send a new snapshot at once. That copy is lost before s3 is back.
+    await cluster.runFor(10);
+  }
   cluster.restart('s3');
   const sent = await nextSent(
     cluster,

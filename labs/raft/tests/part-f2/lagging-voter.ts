@@ -32,7 +32,11 @@ export const aLaggingFollowerRefusesVotes = labTest<Raft>({
       cluster.restart(first);
       const leader = await agreeOn(cluster, put('x', 2), { by });
       const [rival = ''] = except(cluster, leader, 's3');
-      if (kind === 'InstallSnapshot') await ask(cluster, leader, { kind: 'take-snapshot' });
+      if (kind === 'InstallSnapshot') {
+        await ask(cluster, leader, { kind: 'take-snapshot' });
+        // A leader may send a new snapshot at once. That copy is lost before s3 is back.
+        await cluster.runFor(10);
+      }
       cluster.restart('s3');
       await nextSent(cluster, leader, kind, `${leader} sends ${kind} to s3`);
       holdLink(cluster, leader, 's3');
