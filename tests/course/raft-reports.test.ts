@@ -358,7 +358,7 @@ const MISTAKES: readonly (readonly [
       ],
     ],
     /which never arrived/,
-    /^The network may lose an InstallSnapshot/,
+    /^A snapshot may be lost, and then no reply comes/,
   ],
   [
     'a granted pre-vote whose term is taken',
