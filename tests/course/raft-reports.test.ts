@@ -358,7 +358,7 @@ const MISTAKES: readonly (readonly [
       ],
     ],
     /which never arrived/,
-    /^A snapshot may be lost, and then no reply comes/,
+    /^The network may lose an InstallSnapshot/,
   ],
   [
     'a granted pre-vote whose term is taken',

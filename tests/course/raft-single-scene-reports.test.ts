@@ -30,18 +30,30 @@ const SENDING_IS_MATCHING: Edit = [
   'progress.nextIndex = log.snapshotIndex + 1; progress.matchIndex = log.snapshotIndex;',
 ];
 
+/** The explainer of all parts needs this optional field to find the lost snapshot. */
+const NO_CONFLICT_INDEX: Edit = [
+  'follower.ts',
+  '{ ...refused, conflictIndex: lastIndex(log) + 1 }',
+  'refused',
+];
+
 const INSTALLS_NOTHING: Edit = ['installation.ts', 'if (index > state.commitIndex)', 'if (false)'];
 
-type Case = [id: string, mistake: Edit, cause: RegExp, otherMistake: Edit];
+type Case = [id: string, mistake: Edit[], cause: RegExp, otherMistake: Edit];
 
 const CASES: Case[] = [
-  ['E1.8', KEEPS_PRE_VOTES, /has a majority only with the pre-vote of s\d/, VOTES_TWICE],
-  ['C10', LEADER_NEVER_SYNCS, /synced nothing from then until its crash/, FORGETS_ITS_TERM],
-  ['D26', SENDING_IS_MATCHING, /never arrived\. .* not sent a snapshot again/, INSTALLS_NOTHING],
+  ['E1.8', [KEEPS_PRE_VOTES], /has a majority only with the pre-vote of s\d/, VOTES_TWICE],
+  ['C10', [LEADER_NEVER_SYNCS], /synced nothing from then until its crash/, FORGETS_ITS_TERM],
+  [
+    'D26',
+    [SENDING_IS_MATCHING, NO_CONFLICT_INDEX],
+    /never arrived\. .* not sent a snapshot again/,
+    INSTALLS_NOTHING,
+  ],
 ];
 
 test.each(CASES)('%s names the cause', async (id, mistake, cause) => {
-  expect((await findingWith('raft', [mistake], id)).sentence).toMatch(cause);
+  expect((await findingWith('raft', mistake, id)).sentence).toMatch(cause);
 });
 
 test.each(CASES)('%s does not name it for another mistake', async (id, _, cause, other) => {

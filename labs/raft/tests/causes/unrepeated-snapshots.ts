@@ -10,6 +10,8 @@ const MOST_REFUSALS = 20;
 export const unrepeatedSnapshot: Explainer<Raft> = (cluster, { kind, sentence }) => {
   const last = sentIn(cluster, 'InstallSnapshot').at(-1);
   if (kind !== 'stalled' || last === undefined) return undefined;
+  // An earlier explainer has found the lost snapshot.
+  if (sentence.includes('never arrived')) return undefined;
   const { node, to, event } = last;
   const { term, lastIncludedIndex: index } = last.message;
   const hasArrived = gotIn(actsOf(cluster, to), 'InstallSnapshot').some(
