@@ -33,9 +33,9 @@ export async function addHandIn(
         [round, hash, JSON.stringify(submission)],
       );
     }
-    // The gradebook takes `Bob` and `bob` for one name, so they share one count.
+    // The gradebook takes `Bob` and `bob` for one name, so they share one count. `forget` may have left a gap in it.
     const [count] = await sql.query(
-      'select count(*)::integer as count from netsplit.hand_in where round = $1 and lower(student) = lower($2)',
+      'select greatest(count(*), max(attempt))::integer as count from netsplit.hand_in where round = $1 and lower(student) = lower($2)',
       [round, found.student],
     );
     const handIn: HandIn = {

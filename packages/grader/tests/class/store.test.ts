@@ -14,6 +14,7 @@ import {
   drawSeeds,
   expectSameLab,
   expectWholeIntake,
+  forgetStudent,
   gradeClass,
   GradingQueue,
   type KeptRound,
@@ -69,6 +70,16 @@ describe('the store of a class', () => {
     expect(again).toEqual(first);
     expect(commitmentOf(first.salt, first.round.seeds)).toBe(first.commitment);
     expect(commitmentOf(first.salt, [7, 9])).not.toBe(first.commitment);
+  });
+
+  test('a name can hand in again after forget has deleted only its first hand-in', async () => {
+    const round = await begin('partly-forgotten');
+    await handIn(round, 'ada', 'with a partner');
+    await handIn(round, 'ada', 'alone');
+    const handIns = (await store.handIns(round)).slice(0, 1);
+    await forgetStudent(store, round, { handIns, submissions: [], decisions: [] }, 'ta');
+    await handIn(round, 'ada', 'with a partner');
+    expect((await store.handIns(round)).map(({ attempt }) => attempt)).toEqual([2, 3]);
   });
 
   test('drawn seeds are as many as asked for, all different', () => {
