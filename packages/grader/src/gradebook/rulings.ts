@@ -1,5 +1,6 @@
 import * as z from 'zod';
 import type { Decision } from '../class/records.ts';
+import { keyOf } from './student-index.ts';
 
 /** Points set by hand. */
 export interface Override {
@@ -70,7 +71,7 @@ export function rulingsOf(decisions: readonly Decision[]): Rulings {
     if (kind === 'override') {
       const { points } = overrideDataSchema.safeParse(data).data ?? {};
       if (points === undefined) continue;
-      overrides.set(`${student} ${test ?? ''}`, {
+      overrides.set(`${keyOf(student)} ${test ?? ''}`, {
         decision: id,
         student,
         test,

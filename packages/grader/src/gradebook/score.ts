@@ -132,14 +132,16 @@ function scorePart(
 ): PartScore {
   const { allOrNothing = false, passPercent = 100, cap } = rubric.parts[part.part] ?? {};
   const isHandedIn = handIn !== undefined;
+  const decidesOtherPoints =
+    allOrNothing || Object.values(rubric.parts).some(({ needs }) => needs.includes(part.part));
   const results = part.tests.map((worth) => {
     const result = statusOf(handIn, verdicts.get(worth.test.id));
     const isVoided = isHandedIn && voided.has(worth.test.id);
-    const hasFullOverride = overrides.some(
-      (one) => one.test === worth.test.id && one.points >= worth.points && one.points > 0,
-    );
+    const byHand = overrides.find(({ test }) => test === worth.test.id)?.points;
+    const hasFullOverride = byHand !== undefined && byHand >= worth.points && byHand > 0;
     const countsAsPassed = result.status === 'passed' || isVoided || hasFullOverride;
-    return { worth, ...result, isVoided, countsAsPassed };
+    const isDecided = countsAsPassed || (byHand !== undefined && !decidesOtherPoints);
+    return { worth, ...result, isVoided, countsAsPassed, isDecided };
   });
   const isAllWithheld = allOrNothing && !passes(results, 100);
   const allTests = parts.flatMap(({ tests }) => tests.map(({ test }) => test));
@@ -213,7 +215,7 @@ function scorePart(
     lines,
     earned,
     passes: unmetNeeds.length === 0 && passes(results, passPercent),
-    waiting: results.filter((one) => one.status === 'waiting' && !one.countsAsPassed).length,
+    waiting: results.filter((one) => one.status === 'waiting' && !one.isDecided).length,
   };
 }
 

@@ -1,5 +1,5 @@
 import type { Round, RoundTest } from '../class/records.ts';
-import { divide, sumOf } from './points.ts';
+import { divide, points as rounded, sumOf } from './points.ts';
 import type { Rubric } from './rubric.ts';
 
 /** The lab's own points, by the test's id. */
@@ -75,7 +75,9 @@ export function mostPoints(
   const all = sumOf(tests.map((test) => test.points));
   const capped = Math.min(all, rubric.cap ?? all);
   const full = sumOf(parts.map((part) => part.points));
-  return rubric.outOf === undefined || full === 0 ? capped : (capped * rubric.outOf) / full;
+  return rubric.outOf === undefined || full === 0
+    ? capped
+    : rounded((capped * rubric.outOf) / full);
 }
 
 function grouped(tests: readonly RoundTest[]): ReadonlyMap<string, RoundTest[]> {

@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { totalOf } from '../../src/gradebook/gradebook.ts';
 import type { StudentGrade } from '../../src/gradebook/student-grade.ts';
-import type { RubricInput } from '../../src/gradebook/rubric.ts';
+import { type RubricInput, rubricSchema } from '../../src/gradebook/rubric.ts';
+import { mostPoints } from '../../src/gradebook/worth.ts';
 import type { Decision } from '../../src/class/records.ts';
 import { book, decision, handIn, round, verdict, verdicts } from './a-class.ts';
 
@@ -144,6 +145,12 @@ describe('points', () => {
   });
 });
 
+it('the most points of a round are the score of a solution that passes all tests', () => {
+  const rubric = { outOf: 10, tests: { A1: { points: 2 }, C1: { extraCredit: true } } };
+  const most = mostPoints(round, rubricSchema.parse({ netsplitRubric: 1, ...rubric }));
+  expect(most).toBe(grade([], rubric).points);
+});
+
 describe('a void test', () => {
   const rubric = { parts: { B: { needs: ['A'] } } };
   const isVoid = decision(1, { kind: 'void', test: 'A2', why: 'the text was wrong' });
@@ -198,6 +205,12 @@ describe('an override', () => {
     expect(grade([], {}, [of(1, 3), of(2, 4)]).points).toBe(4);
   });
 
+  it('is replaced by a later one after the id has changed its letter case', () => {
+    const of = (id: number, student: string, points: number): Decision =>
+      decision(id, { kind: 'override', student, data: { points } });
+    expect(grade([], {}, [of(1, 'Ada', 3), of(2, 'ada', 4)]).points).toBe(4);
+  });
+
   it('applies to one student only, even in a group', () => {
     const { students } = book({
       roster: ['ada', 'bob'].map((id) => ({ id, name: id, group: 'one' })),
@@ -221,6 +234,22 @@ describe('a missing verdict', () => {
     });
     expect(students[0]).toMatchObject({ points: 1, waiting: 5 });
     expect(students[0]?.lines[0]?.text).toBe('5 tests wait for a verdict: the score is not final');
+  });
+
+  it.each<[string, Partial<RubricInput>, number]>([
+    ['no rule asks for the test', {}, 0],
+    ['its part is all or nothing', { parts: { A: { allOrNothing: true } } }, 1],
+    ['another part needs its part', { parts: { B: { needs: ['A'] } } }, 1],
+  ])('with an override of half a point waits only if it matters: %s', (_, rubric, waiting) => {
+    const { students } = book({
+      handIns: [handIn('ada')],
+      verdicts: verdicts('hash-of-ada', ['A2'], { status: 'error', why: 'machine' }),
+      decisions: [
+        decision(1, { kind: 'override', student: 'ada', test: 'A2', data: { points: 0.5 } }),
+      ],
+      rubric,
+    });
+    expect(students[0]?.waiting).toBe(waiting);
   });
 
   it('does not make the score of a refused hand-in open', () => {
