@@ -1,5 +1,6 @@
 import type { Decision, HandIn, Round } from '../class/records.ts';
 import type { Verdict } from '../grade/verdict.ts';
+import { isVariantProblem } from '../intake/variant.ts';
 import { dueFor, type Lateness, latenessOf, penaltyFor } from './lateness.ts';
 import { type HandInFact, withFacts } from './hand-in-facts.ts';
 import { attribute, type Party, type Unclaimed } from './attribution.ts';
@@ -211,11 +212,12 @@ interface Scored extends FullScore {
   readonly pointsByRules: number;
 }
 
-/** The hand-in that counts: an unreadable one only if there is no other. */
+/** The hand-in that counts: one for another variant only if none was graded, and an unreadable one only if there is no other. */
 function countedHandIn(scored: readonly Scored[], { counts }: Rubric): Scored | undefined {
   const open = scored.filter(({ lateness }) => !lateness.isClosed);
   const readable = open.filter(({ handIn }) => handIn.submission !== '');
-  const candidates = readable.length > 0 ? readable : open;
+  const ofOtherVariant = open.filter(({ handIn }) => isVariantProblem(handIn.problem));
+  const candidates = [readable, ofOtherVariant].find(({ length }) => length > 0) ?? open;
   if (counts === 'last') return candidates.at(-1);
   return candidates.reduce<Scored | undefined>((best, one) => {
     if (best === undefined || one.points > best.points) return one;

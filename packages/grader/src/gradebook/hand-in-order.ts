@@ -5,18 +5,50 @@ import type { HandIn } from '../class/records.ts';
 import { canvasUpload } from '../intake/platforms/canvas.ts';
 import { keyOf } from './student-index.ts';
 
-const CLOCKS: readonly ((handIn: HandIn) => number)[] = [
+/** The time of a hand-in in milliseconds; NaN if it is unknown. */
+type Clock = (handIn: HandIn) => number;
+
+const CLOCKS: readonly Clock[] = [
   ({ handedInAt }) => Date.parse(handedInAt ?? ''),
   ({ localTime }) => Date.parse(localTime === undefined ? '' : `${localTime}Z`),
 ];
 
 /** Sorts hand-ins by time if all have a time. Otherwise they stay in the order in which they were taken in. */
 export function inOrder(handIns: readonly HandIn[]): readonly HandIn[] {
-  const clock = CLOCKS.find((timeOf) => handIns.every((handIn) => !Number.isNaN(timeOf(handIn))));
-  const ordered = withRenamedUploadsTogether(byAttemptWithinNames(handIns));
-  return clock === undefined
-    ? ordered
-    : ordered.toSorted((one, other) => clock(one) - clock(other));
+  const isTimed = CLOCKS.some((clock) => handIns.every((handIn) => !Number.isNaN(clock(handIn))));
+  return isTimed ? byKnownTimes(handIns) : asTakenIn(handIns);
+}
+
+/** Sorts hand-ins by time, also if some have none. Call it after all tables have given their times. */
+export function byKnownTimes(handIns: readonly HandIn[]): readonly HandIn[] {
+  const known = (clock: Clock): number => handIns.filter((one) => !Number.isNaN(clock(one))).length;
+  const clock = CLOCKS.reduce((best, other) => (known(other) > known(best) ? other : best));
+  return withSortingTimes(asTakenIn(handIns), clock)
+    .toSorted((one, other) => one.atMs - other.atMs)
+    .map(({ handIn }) => handIn);
+}
+
+function asTakenIn(handIns: readonly HandIn[]): readonly HandIn[] {
+  return withRenamedUploadsTogether(byAttemptWithinNames(handIns));
+}
+
+/** A hand-in without a time follows all that were taken in before it, but never a later hand-in of its own name. */
+function withSortingTimes(
+  handIns: readonly HandIn[],
+  clock: Clock,
+): readonly { readonly handIn: HandIn; readonly atMs: number }[] {
+  let latestMs = Number.MIN_SAFE_INTEGER;
+  return handIns.map((handIn, at) => {
+    const ownMs = clock(handIn);
+    if (!Number.isNaN(ownMs)) {
+      latestMs = Math.max(latestMs, ownMs);
+      return { handIn, atMs: ownMs };
+    }
+    const next = handIns
+      .slice(at + 1)
+      .find((one) => keyOf(one.student) === keyOf(handIn.student) && !Number.isNaN(clock(one)));
+    return { handIn, atMs: next === undefined ? latestMs : Math.min(latestMs, clock(next)) };
+  });
 }
 
 /** Each name counts its attempts from 1, so their numbers order only the hand-ins of one name. */

@@ -2,7 +2,7 @@ import type { HandIn } from '../class/records.ts';
 import { isoOf } from '../intake/written-time.ts';
 import { type HandInFact, withTimeOf } from './hand-in-facts.ts';
 import { byEarlierLines, type Party } from './attribution.ts';
-import { inOrder } from './hand-in-order.ts';
+import { byKnownTimes } from './hand-in-order.ts';
 import { reusedIdDoubts } from './id-change.ts';
 import { MINUTE_MS } from './instant.ts';
 import type { Student } from './roster.ts';
@@ -36,7 +36,17 @@ export function withTimes(
   const timed = new Map(parties.map((party) => [party.members, party]));
   const byName = handInsByName(parties);
   const unused: UnusedTime[] = [];
-  for (const fact of facts) {
+  const ownersOf = (name: string): readonly (readonly Student[])[] => {
+    const today = index.find(name, name);
+    return today.length > 0 ? today : earlierOwnersOf(name);
+  };
+  // The line of a partner without a hand-in must not take the place of the sender's line.
+  const { own = [], ofPartners = [] } = Object.groupBy(facts, ({ name }) => {
+    const [members = []] = ownersOf(name);
+    const party = members.length > 1 ? timed.get(members) : undefined;
+    return party !== undefined && ownPlace(name, party) < 0 ? 'ofPartners' : 'own';
+  });
+  for (const fact of [...own, ...ofPartners]) {
     const { name, attempt, handedInAt, students, line } = fact;
     if (students !== undefined || handedInAt === undefined) continue;
     const about = { name, ...(line === undefined ? {} : { line }) };
@@ -53,8 +63,7 @@ export function withTimes(
       );
       continue;
     }
-    const today = index.find(name, name);
-    const [members, other] = today.length > 0 ? today : earlierOwnersOf(name);
+    const [members, other] = ownersOf(name);
     const party = members === undefined ? undefined : timed.get(members);
     if (party === undefined || other !== undefined) {
       const why =
@@ -80,7 +89,9 @@ export function withTimes(
   return {
     parties: [...timed.values()].map((party) => ({
       ...party,
-      handIns: inOrder(withEarlierTimes(party.handIns.map((handIn) => inZone(handIn, timeZone)))),
+      handIns: byKnownTimes(
+        withEarlierTimes(party.handIns.map((handIn) => inZone(handIn, timeZone))),
+      ),
     })),
     unused,
   };
@@ -151,13 +162,18 @@ function withEarlierTimes(handIns: readonly HandIn[]): readonly HandIn[] {
 }
 
 /** The place of a student's own latest hand-in, or else of the group's. */
-function latestPlace(name: string, { members, handIns }: Party): number {
+function latestPlace(name: string, party: Party): number {
+  const own = party.members.length > 1 ? ownPlace(name, party) : -1;
+  return own >= 0 ? own : party.handIns.length - 1;
+}
+
+/** The place of the latest hand-in that a member of a group has sent; -1 if there is none. */
+function ownPlace(name: string, { members, handIns }: Party): number {
   const index = new StudentIndex(members.map((member) => [member]));
   const named = index.find(name, name);
-  const own = handIns.findLastIndex((handIn) =>
+  return handIns.findLastIndex((handIn) =>
     index.ownersOf(handIn).some((owner) => named.includes(owner)),
   );
-  return members.length > 1 && own >= 0 ? own : handIns.length - 1;
 }
 
 const NOTHING = 'no hand-in is matched with this student';

@@ -15,7 +15,7 @@ import { whyNoScore } from './imported-score.ts';
 import { lackingFeedback } from './moodle-feedback.ts';
 import { moodleRows } from './moodle.ts';
 import { reassignedFiles } from './reassigned-files.ts';
-import { timeDoubts } from './time-doubts.ts';
+import { guessedOrder, timeDoubts } from './time-doubts.ts';
 import { whyUnrunInOneLine } from './unrun.ts';
 import { waitingFiles } from './waiting-files.ts';
 
@@ -52,7 +52,7 @@ export function followUps(book: Book): readonly FollowUp[] {
       ...doubtfulHandIns(grade, book.rubric, hasScoreSet(student, book)),
       waitingFileOf(grade),
       reassigned.get(student),
-      disagreement(grade, countedOf),
+      disagreement(grade, countedOf) ?? guessedOrder(grade),
       ...strandedDecisions(student, book),
       loweredByHand(grade, book),
       raisedAboveWorth(grade),

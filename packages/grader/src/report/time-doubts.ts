@@ -23,7 +23,6 @@ export function timeDoubts(grade: StudentGrade, rubric: Rubric): readonly string
     changedLateMark(last),
     sharedTime(last, earlier) ?? timeOfLater(last, attempts.slice(earlier.length + 1)),
     sameCodeEarlier(last, earlier),
-    guessedOrder(grade, last),
     laterUpload(last, earlier, rubric),
   ].filter((doubt) => doubt !== undefined);
 }
@@ -163,16 +162,18 @@ function laterUpload(
 }
 
 /** Each name counts its own attempts, so only times tell the order of hand-ins under several names. */
-function guessedOrder({ attempts, partners }: StudentGrade, last: Attempt): string | undefined {
-  const isTimed = attempts.every(
-    ({ handIn }) => (handIn.handedInAt ?? handIn.localTime) !== undefined,
+export function guessedOrder({ attempts, attempt: last }: StudentGrade): string | undefined {
+  if (last === undefined) return undefined;
+  const isTimed = ({ handIn }: Attempt): boolean =>
+    (handIn.handedInAt ?? handIn.localTime) !== undefined;
+  const latestOfName = new Map(
+    attempts
+      .filter(({ handIn, lateness }) => handIn.submission !== '' && !lateness.isClosed)
+      .map((one) => [keyOf(one.handIn.student), one]),
   );
-  // A group with different code has its own follow-up.
-  if (isTimed || partners.length > 0) return undefined;
-  const rival = attempts.find(
-    ({ handIn, points }) =>
-      points > last.points && keyOf(handIn.student) !== keyOf(last.handIn.student),
-  );
+  const rival = latestOfName
+    .values()
+    .find((one) => one.points > last.points && !(isTimed(one) && isTimed(last)));
   return (
     rival &&
     `the hand-in named ${last.handIn.student} counts as the latest, but times are missing, and ${rival.handIn.student} would earn ${pointsText(rival.points)}. Write their times into times.csv`
