@@ -147,7 +147,7 @@ test('code that the starter has in its comments is given', async () => {
   const code = readFileSync(join(solution, 'index.ts'), 'utf8');
   for (const student of ['ada', 'bob']) lab.write(`class/${student}/index.ts`, code);
   const pairs = async () => (await typed(lab, 'grade', 'similar', 'class', '--lab', '.')).stdout;
-  expect(await pairs()).toContain('1 pairs');
+  expect(await pairs()).toContain('1 pair is alike');
   lab.write('starter/steps.ts', code.replaceAll(/^/gm, '//   '));
   expect(await pairs()).toContain('0 pairs');
 });

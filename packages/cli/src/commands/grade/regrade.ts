@@ -145,7 +145,7 @@ async function regrade(
     const fault = await faultOfMachine(store, round, chosen);
     if (differences.length > 0) {
       terminal.say(
-        `Graded again: ${chosen.length}. ${differences.length} verdicts differ and replace the earlier ones.`,
+        `Graded again: ${chosen.length}. ${differences.length === 1 ? '1 verdict differs and replaces the earlier one' : `${differences.length} verdicts differ and replace the earlier ones`}.`,
       );
     } else if (fault === undefined) {
       terminal.say(`Graded again: ${chosen.length}. Every verdict and fingerprint is the same.`);

@@ -12,6 +12,7 @@ import type {
 } from '@netsplit/grader';
 import { type Command, InvalidArgumentError } from 'commander';
 import { type Context, examples, type Finish } from '../../command.ts';
+import { count } from '../../terminal/count.ts';
 import { formatDuration } from '../../terminal/duration.ts';
 import { ExitCode } from '../../exit-code.ts';
 import { InputError, UsageError } from '../../errors.ts';
@@ -229,7 +230,8 @@ const MOST_SAID = 20;
 function say({ pairs, partial, ...found }: Similar, terminal: Context['terminal']): void {
   const { bold, dim, yellow } = terminal.colours;
   const past = found.past === 0 ? '' : `, ${found.past} of past terms`;
-  terminal.say(bold(`${found.class} submissions${past}: ${pairs.length} pairs are alike`));
+  const alike = `${count(pairs.length, 'pair')} ${pairs.length === 1 ? 'is' : 'are'} alike`;
+  terminal.say(bold(`${count(found.class, 'submission')}${past}: ${alike}`));
   for (const pair of pairs.slice(0, MOST_SAID)) terminal.say(`  ${line(pair)}`);
   const more = pairs.length + found.leftOff - MOST_SAID;
   if (more > 0) terminal.say(dim(`  … and ${more} more`));
