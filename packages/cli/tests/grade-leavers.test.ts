@@ -183,6 +183,14 @@ test('forget says what a group keeps, and gives no advice that loses its work or
   expect(said).toContain('The round no longer has their line of the roster.');
 });
 
+test('forget keeps the time of a hand-in whose group has another one', async () => {
+  const { write, grade } = await classOf('two-times', `${ALICE},g`, `${BOB},g`);
+  write('times.csv', 'student,time\naliddell,2026-10-07T12:00Z\nbob,2026-10-06T12:00Z\n');
+  expect(await grade('forget', 's1002', '--yes')).toContain(
+    'Keep that line, with the name alice in it',
+  );
+});
+
 test('forget names the reports that it writes again, and those of another round', async () => {
   const { grade, gradeIn } = await classOf('folders', ALICE, BOB);
   await grade('report', '--anonymous');

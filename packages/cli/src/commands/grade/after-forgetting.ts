@@ -51,13 +51,9 @@ export async function sayWhatIsLeft(
   if (plan.handIns.length > 0)
     terminal.say('Take their files out of the download, or the next grading stores them again.');
   const times = await timesNaming(plan, options, context);
-  const remedy =
-    heir === undefined
-      ? 'Remove that line.'
-      : `Unless ${heir.id} has a line, write ${heir.answer ?? heir.id} there, or the group’s hand-in loses its time.`;
   for (const { file, name } of times) {
     const named = name === student ? student : `${student} as ${name}`;
-    warn(`${desk.shown(file)} still has ${named}. ${remedy}`);
+    warn(`${desk.shown(file)} still has ${named}. ${adviceOnTime(plan)}`);
   }
   const how = heir === undefined ? 'as having handed in nothing' : 'with their group’s score';
   if (isListed)
@@ -65,6 +61,15 @@ export async function sayWhatIsLeft(
       `The roster still has ${student}, so reports and import files name them, ${how}. Remove that line.`,
     );
   if (isListed || times.length > 0) terminal.say(`Then: ${reportCommand(options, context)}`);
+}
+
+function adviceOnTime({ heir, kept }: ForgetPlan): string {
+  if (heir === undefined) return 'Remove that line.';
+  // A line with the partner's name gives its time to one hand-in only.
+  const names = new Set(kept.map(({ handIn }) => handIn.student));
+  return heir.names.length > 0 && names.size > 1
+    ? `Keep that line, with the name ${heir.names.join(' or ')} in it. The group has several hand-ins, and their times decide which one counts.`
+    : `Unless ${heir.id} has a line, write ${heir.answer ?? heir.id} there, or the group’s hand-in loses its time.`;
 }
 
 /** The round's tables of times that have a line of the forgotten student. They are the instructor's, so they are not changed. */
