@@ -1,14 +1,15 @@
 import type { Gradebook } from './gradebook.ts';
 import { keyOf } from './student-index.ts';
 
-/** An override or comment that has lost its student. */
+/** A decision that has lost its student, or its test. */
 export interface LostDecision {
   readonly decision: number;
   /** Says why it has no effect, and what to do. */
   readonly warning: string;
 }
 
-export function lostDecisions({ students, rulings, stranded = [] }: Gradebook): LostDecision[] {
+export function lostDecisions(book: Gradebook): LostDecision[] {
+  const { round, students, rulings, stranded = [] } = book;
   const ids = new Set(students.map(({ student }) => keyOf(student.id)));
   const ofNobody = [...rulings.overrides, ...rulings.comments]
     .filter(({ student }) => !ids.has(keyOf(student)))
@@ -23,5 +24,15 @@ export function lostDecisions({ students, rulings, stranded = [] }: Gradebook): 
       warning: `Decision ${decision} has no effect: it was about ${line.name} as ${line.id}, and that is now ${now}. Withdraw it, and make it again for the right student.`,
     };
   });
-  return [...ofNobody, ...ofAnother];
+  // A round that began from another may have other tests.
+  const ofNoTest = [
+    ...rulings.overrides.filter(({ student }) => ids.has(keyOf(student))),
+    ...rulings.voided.values(),
+  ]
+    .filter(({ test }) => test !== undefined && !round.tests.some(({ id }) => id === test))
+    .map(({ decision, test }) => ({
+      decision,
+      warning: `Decision ${decision} has no effect: the round has no test ${test}. If that test has another id now, withdraw the decision, and make it again.`,
+    }));
+  return [...ofNobody, ...ofAnother, ...ofNoTest];
 }

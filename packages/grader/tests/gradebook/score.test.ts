@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { totalOf } from '../../src/gradebook/gradebook.ts';
+import { lostDecisions } from '../../src/gradebook/lost-decisions.ts';
 import type { StudentGrade } from '../../src/gradebook/student-grade.ts';
 import { type RubricInput, rubricSchema } from '../../src/gradebook/rubric.ts';
 import { mostPoints } from '../../src/gradebook/worth.ts';
@@ -220,6 +221,17 @@ describe('an override', () => {
     });
     expect(students.map((one) => one.points)).toEqual([1, 6]);
   });
+});
+
+it('a decision about a test that the round lacks is named as without effect', () => {
+  const decisions = [
+    decision(1, { kind: 'override', student: 'ada', test: 'H9', data: { points: 1 } }),
+    decision(2, { kind: 'void', test: 'H9' }),
+    decision(3, { kind: 'void', test: 'A1' }),
+  ];
+  const lost = lostDecisions(book({ handIns: [handIn('ada')], decisions }));
+  expect(lost.map((one) => one.decision)).toEqual([1, 2]);
+  expect(lost[0]?.warning).toContain('the round has no test H9');
 });
 
 describe('a missing verdict', () => {

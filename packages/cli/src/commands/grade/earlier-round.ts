@@ -68,6 +68,7 @@ export async function sayCarriedOver(
   ];
   terminal.aside(`Round ${name} takes from round ${earlier}: ${taken.join(', ')}.`);
   for (const { decision, test } of voided.values()) {
+    if (!round.round.tests.some(({ id }) => id === test)) continue;
     const withdraw = classCommand(`withdraw ${decision}`, { ...place, round: name }, context);
     warn(`${test} stays void. If it is mended: ${withdraw}`);
   }
