@@ -131,6 +131,13 @@ test('does not pair the members of a team of the roster', async () => {
   expect(await compare('class', '--roster', 'teams.csv')).toContain('2 pairs');
 });
 
+test('does not pair an earlier hand-in with the same student’s of a past term', async () => {
+  handIn('first-contact/solution', 'repeated/alice');
+  writeFileSync(join(dir, 'ids.csv'), 'student,login\ns1,alice\n');
+  const said = await compare('twice', '--roster', 'ids.csv', '--past', 'repeated');
+  expect(said).not.toContain('(repeated)');
+});
+
 test('reads a past term from its archive', async () => {
   execFileSync('tar', ['-czf', 'old.tgz', 'class'], { cwd: dir });
   expect(await compare('last-year', '--past', 'old.tgz')).toContain('alice (old.tgz) 100 %');

@@ -106,7 +106,7 @@ async function similar(
   const found = findSimilar({
     lab: lab.name,
     submissions,
-    past,
+    past: withPresentAuthors(past, submissions),
     ...code.references,
     ...(options.least === undefined ? {} : { leastShare: options.least }),
   });
@@ -128,6 +128,18 @@ async function similar(
     terminal.say(`${options.keep} has the fingerprints of this term.`);
   terminal.answer({ ...found, page, refused: collected.refused });
   return ExitCode.ok;
+}
+
+/** The roster gives a student of this class another author than a past term, which has only the name. */
+function withPresentAuthors(
+  past: readonly Compared[],
+  present: readonly Compared[],
+): readonly Compared[] {
+  const authors = new Map(present.map(({ student, group }) => [student, group]));
+  return past.map((one) => {
+    const group = authors.get(one.group ?? one.student);
+    return group === undefined ? one : { ...one, group };
+  });
 }
 
 /** Reads submissions, and keeps their files for the page. */
