@@ -6,6 +6,7 @@ import type { FirstContact, Request } from '../contract.ts';
 import { SERVER } from '../given.ts';
 import { whoIgnores } from './causes/fruitless-retries.ts';
 import { timerIsGone } from './causes/idle-timers.ts';
+import { nextTimerIsTooLong } from './causes/long-timer.ts';
 import { EVENTUALLY_MS, exchange, MANY_EVENTS, type Exchange } from './exchange.ts';
 import { largestGrowth, sizeOf } from './memory.ts';
 
@@ -148,7 +149,8 @@ async function askAtOnce(cluster: Exchange, part: Part): Promise<void> {
       what: 'each request is answered on links that lose, repeat and reorder messages',
       cause: () =>
         timerIsGone(cluster, operation) ??
-        whoIgnores(cluster, operation) ?? {
+        whoIgnores(cluster, operation) ??
+        nextTimerIsTooLong(cluster, operation) ?? {
           sentence: `${operation.id} has no answer`,
           at: operation,
           advice: `This run measures memory, and needs all its answers for that. Mend the other failures first: ${SHOWS_STALLS[part]} shows most missing answers in a short run.`,

@@ -47,6 +47,7 @@ export function expectOnePageEach(
       operation,
       adviceOnOtherLine(cluster, operation) ??
         adviceOnKind(operation) ??
+        adviceOnNextPage(cluster, operation, first?.event) ??
         "The answer to a line names its page: the same number as in output('printed', { client, line, page }), and a number in both, not a text. Remember it with the request, and give a copy the same answer.",
     );
   }
@@ -79,6 +80,19 @@ function adviceOnEcho({ response }: Asked): string | undefined {
 function adviceOnKind({ response }: Asked): string | undefined {
   if (response?.kind === 'printed') return undefined;
   return "The answer to a line is { kind: 'printed', page }. Check what the server sends at first, and what it stores for a copy: that response, not the request, the page alone, or the message around it. The client responds with it unchanged.";
+}
+
+/** Advice for a server whose reply and output differ by one page, in the event that printed the line. */
+function adviceOnNextPage(cluster: Exchange, operation: Asked, event?: number): string | undefined {
+  const [output, another] = cluster.outputs('printed').filter((act) => act.event === event);
+  const [reply, second] = cluster.sent((act) => act.event === event);
+  if (output === undefined || another !== undefined || second !== undefined) return undefined;
+  const { page } = output.data;
+  const answer = pageOf(operation);
+  if (typeof page !== 'number' || (answer !== page + 1 && answer !== page - 1)) return undefined;
+  if (!JSON.stringify([reply?.message]).includes(JSON.stringify(operation.response)))
+    return undefined;
+  return `At #${event}, the output has page ${page} and the reply has page ${answer}. Look for a ++ or a + 1 that only one of them gets: \`this.page++\` gives the old number, and then changes the field. Take the new page once, keep it in a constant, and use that for both.`;
 }
 
 /** Advice for a server that replies to a copy from memory, and then performs it too. */

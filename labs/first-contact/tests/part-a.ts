@@ -15,6 +15,7 @@ import {
   copyGetsNoText,
   copyIsTakenForOld,
   retryLacksAField,
+  retryLacksTheRequest,
   whyLateRepliesFail,
 } from './causes/copies.ts';
 import { endlessExchange } from './causes/endless-exchange.ts';
@@ -324,12 +325,14 @@ export const partA: readonly LabTest[] = [
     replyHasAnotherNumber,
     retryHasItsNumberAsText,
     retryLacksAField,
+    retryLacksTheRequest,
   ),
   ...explained(
     [aLostReplyIsAskedForAgain],
     bareResponse,
     replyHasAnotherNumber,
     retryLacksAField,
+    retryLacksTheRequest,
     copyGetsNoText,
   ),
   ...explainedStops(

@@ -16,6 +16,7 @@ import {
   beganAgain,
   clientsAreMixed,
   countersAreMixed,
+  takenForACopy,
   turnNeverComes,
 } from './causes/store.ts';
 import {
@@ -265,6 +266,7 @@ export const partC: readonly LabTest[] = [
       newCounterHasNoValue,
     ),
     turnNeverComes,
+    takenForACopy,
     countersAreMixed,
     beganAgain,
     addedNothing,

@@ -8,12 +8,9 @@ import { carries, fieldsOf } from './message-fields.ts';
 
 /** Finds that the server ignores retries that lack a number of the first attempt. For a run with one request. */
 export const retryLacksAField: Explainer<FirstContact> = (cluster, { kind }) => {
-  if (kind !== 'stalled' || cluster.operations.length !== 1) return undefined;
-  const [first] = cluster.sent(({ node }) => node === 'c1');
-  const at = cluster.delivered(({ node, sentBy }) => node === SERVER && sentBy !== first?.event)[0];
-  if (first === undefined || at === undefined) return undefined;
-  if (cluster.sent(({ node, event }) => node === SERVER && event >= at.event).length > 0)
-    return undefined;
+  const ignored = ignoredRetry(cluster);
+  if (kind !== 'stalled' || ignored === undefined) return undefined;
+  const { first, at } = ignored;
   const [missing] =
     [...fieldsOf(first.message)].find(
       ([name, value]) => typeof value === 'number' && !fieldsOf(at.message).has(name),
@@ -25,6 +22,34 @@ export const retryLacksAField: Explainer<FirstContact> = (cluster, { kind }) => 
     advice: `Let one method build the message, for onRequest and for onTimer. The server reads undefined in a missing field, and Math.max makes NaN of it. If the server does not need '${missing}', let it reply to each copy.`,
   };
 };
+
+/** Finds that the server ignores retries that have another value in place of the request. For a run with one request. */
+export const retryLacksTheRequest: Explainer<FirstContact> = (cluster, { kind }) => {
+  const ignored = ignoredRetry(cluster);
+  if (kind !== 'stalled' || ignored === undefined) return undefined;
+  const { first, at } = ignored;
+  const request = JSON.stringify(cluster.operations[0]?.request);
+  const [name] =
+    [...fieldsOf(first.message)].find(([, value]) => JSON.stringify(value) === request) ?? [];
+  const retried = name === undefined ? undefined : JSON.stringify(fieldsOf(at.message).get(name));
+  if (retried === undefined || retried === request) return undefined;
+  return {
+    sentence: `The first attempt had the request in its field '${name}'. The retry at #${at.sentBy} has ${retried} there, and ${SERVER} did not reply to it`,
+    at,
+    advice:
+      'Let onTimer send the request itself, as onRequest does: not its id, and not the whole entry in which the client stores it. It helps if one method builds the message for both.',
+  };
+};
+
+/** The first attempt and the first retry that arrived, if the server has sent nothing since. None if the run has several requests. */
+function ignoredRetry(cluster: Exchange) {
+  if (cluster.operations.length !== 1) return undefined;
+  const [first] = cluster.sent(({ node }) => node === 'c1');
+  const at = cluster.delivered(({ node, sentBy }) => node === SERVER && sentBy !== first?.event)[0];
+  if (first === undefined || at === undefined) return undefined;
+  const replies = cluster.sent(({ node, event }) => node === SERVER && event >= at.event);
+  return replies.length === 0 ? { first, at } : undefined;
+}
 
 /** Finds a server that put the text of an echo into its first reply, and into none that arrived. For a run with one request. */
 export const copyGetsNoText: Explainer<FirstContact> = (cluster, { kind }) => {

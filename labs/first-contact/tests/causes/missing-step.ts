@@ -167,11 +167,27 @@ export function whyStarved(cluster: Exchange, first: Asked): Cause {
     };
   }
   const rising = risingFields(cluster.sent()[0]?.message, retry.message);
+  const differs = `${came}. It differs from the lost message${rising.length > 0 ? `: ${rising.join(', ')}` : ''}`;
+  if (isSentOnce(cluster, first)) {
+    return {
+      sentence: `${differs}. c1 never sent the text of ${first.id} again`,
+      at: retry,
+      advice:
+        'Let c1 send each open request again, not only the latest. Store each request under its number until it is answered. If each has its own timer, onTimer finds the request by the name of that timer.',
+    };
+  }
   return {
-    sentence: `${came}. It differs from the lost message${rising.length > 0 ? `: ${rising.join(', ')}` : ''}`,
+    sentence: differs,
     at: retry,
     advice: `Let c1 send each open request again with its own number, not only the latest. If #${retry.event} is the first request with its number, look at the server. ${ANSWER_THE_OVERTAKEN}`,
   };
+}
+
+/** Whether exactly one message of c1 had the text of this echo. */
+function isSentOnce(cluster: Exchange, { request }: Asked): boolean {
+  if (request.kind !== 'echo') return false;
+  const { text } = request;
+  return cluster.sent(({ node, message }) => node === 'c1' && carries(message, text)).length === 1;
 }
 
 /** Finds a message before the retry in which two numbers had risen. One names its request, so the other may confirm answers. */

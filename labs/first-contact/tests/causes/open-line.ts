@@ -14,12 +14,13 @@ export const confirmedAnOpenLine: Explainer<FirstContact> = (cluster, violation)
   for (const { event, message } of later) {
     const rising = risingFields(first, message);
     if (rising.length < (carries(message, line) ? 1 : 2)) continue;
-    const otherwise = violation.advice ?? 'The server deletes only the answers below that number.';
+    const otherwise =
+      violation.advice ?? 'Let the server delete only the answers below that number.';
     return {
       sentence: `c1 still waited for the answer to '${line}' at #${event}, and its message there differs from its first one: ${rising.join(', ')}`,
       advice:
         'A number that confirms answers must not rise while the first request is open. Let c1 report its smallest open number: ' +
-        `not its latest one, and no count of answers. A retry keeps the number of its request. If c1 does both, the mistake is another one. ${otherwise}`,
+        `not its latest one, and no count of answers. A retry keeps the number of its request. If c1 does both: ${otherwise}`,
     };
   }
   return undefined;

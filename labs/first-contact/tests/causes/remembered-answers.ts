@@ -6,7 +6,7 @@ import { SERVER } from '../../given.ts';
 import { type Exchange, pageOf } from '../exchange.ts';
 import { deletionsOf } from '../kept-answers.ts';
 import { MOST_REMEMBERED } from '../memory.ts';
-import { risingFields } from './message-fields.ts';
+import { fieldsOf, risingFields } from './message-fields.ts';
 
 /** Tells whether the server had stored the answer to its first line when it printed that line again. For a run without equal lines, in which the first reply is lost. */
 export const whyPrintedAgain: Explainer<FirstContact> = (cluster, { advice, event }) => {
@@ -118,7 +118,7 @@ export const CONFIRM_AND_DELETE =
   'the number rises. If it rises and no answer is removed, the mistake is in the code that deletes. A message that ' +
   'confirms only one answer may be lost: then that answer stays for ever.';
 
-/** Finds a server whose count of answers never falls, though its only client sends a second number that rises. */
+/** Finds a server whose count of answers never falls, and tells whether its only client sends a second number that rises. */
 export const neverDeletes: Explainer<FirstContact> = (cluster, { event, advice }) => {
   const gauge = cluster.outputs('remembers');
   const printed = cluster.outputs('printed');
@@ -131,13 +131,30 @@ export const neverDeletes: Explainer<FirstContact> = (cluster, { event, advice }
     messageAt(cluster, printed[0]?.event),
     messageAt(cluster, over.event),
   );
-  if (rising.length < 2) return undefined;
+  if (rising.length < 2) return rising.length === 1 ? numberStandsStill(cluster) : undefined;
   return {
     sentence: `The numbers in the messages of c1 rose (${rising.join(', ')}), and ${SERVER} still counts every answer`,
     advice:
       'If one of these numbers confirms answers, the client does its part. Let the server delete the answers below it, and count those that are left. Check that it reads the number under the name that the client sends. If the server keeps that number in a field, the field has to rise with it: Math.max, not Math.min. If you have the loop that deletes, check what it visits: for…in and Object.keys find nothing in a Map, and for…of gives pairs. Use `for (const number of answers.keys())` and `answers.delete(number)`. A loop that counts has to begin at the old number, and delete needs the same key as set. Code that stores undefined under a number keeps that entry, and still counts it.',
   };
 };
+
+/** Finds the one number that is the same in all messages of c1. */
+function numberStandsStill(cluster: Exchange): ReturnType<Explainer<FirstContact>> {
+  const messages = cluster
+    .sent(({ node }) => node === 'c1')
+    .map(({ message }) => fieldsOf(message));
+  const [still, another] = [...(messages[0] ?? [])].filter(
+    ([name, value]) =>
+      typeof value === 'number' && messages.every((fields) => fields.get(name) === value),
+  );
+  if (still === undefined || another !== undefined) return undefined;
+  const [name, value] = still;
+  return {
+    sentence: `Each message of c1 has ${name} ${JSON.stringify(value)}`,
+    advice: `If '${name}' confirms answers, the mistake is in the client: that number has to rise with the answers. Compute the smallest open number for each message. A loop that looks for it begins with the next number, not with 0 or 1, and skips answered requests. If '${name}' means something else, add such a number, and let the server delete the answers below it.`,
+  };
+}
 
 function messageAt(cluster: Exchange, event: number | undefined): unknown {
   return cluster.delivered((act) => act.event === event)[0]?.message;

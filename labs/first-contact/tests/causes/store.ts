@@ -148,3 +148,22 @@ export const addedNothing: Explainer<FirstContact> = (cluster, { event }) => {
       'Look at how the server adds to a counter that has a value. `get(name) ?? 0 + amount` adds only to the 0, and so does `||`. Use parentheses: `(get(name) ?? 0) + amount`.',
   };
 };
+
+/** Finds an addition that the server did not make, and answered like the request before it. For a run with one request at a time. */
+export const takenForACopy: Explainer<FirstContact> = (cluster, { event }) => {
+  const operation = cluster.operations.at(-1);
+  if (operation?.request.kind !== 'add') return undefined;
+  const { id, node, response, invokedAtMs } = operation;
+  const before = cluster.operations.filter((one) => one.node === node).at(-2);
+  const answer = cluster.responses().find((act) => act.id === id && act.event === event);
+  const [reply] = cluster.delivered((act) => act.event === answer?.event);
+  const [served] = cluster.delivered((act) => act.event === reply?.sentBy);
+  if (before === undefined || served === undefined || served.atMs <= invokedAtMs) return undefined;
+  const made = cluster.outputs('added').at(-1);
+  if (made === undefined || made.atMs > invokedAtMs) return undefined;
+  if (JSON.stringify(before.response) !== JSON.stringify(response)) return undefined;
+  return {
+    sentence: `That is the answer to ${before.id}. ${SERVER} sent it again at #${served.event}, and output no addition`,
+    advice: `${SERVER} took ${id} for a copy. Check that ${node} gives it a new number, and that the server looks for an answer under that number. Then check where the answer to ${before.id} is stored: the server has to store it under its own number, before it adds 1 to the number that is due.`,
+  };
+};

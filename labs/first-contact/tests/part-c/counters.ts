@@ -51,7 +51,7 @@ export function expectValue(
 ): void {
   cluster.expect(
     valueOf(operation) === value,
-    `${told(operation)}: it is ${value} by then`,
+    `${told(operation)}: the right value is ${value}`,
     operation,
     advice,
   );
