@@ -13,6 +13,7 @@ const LONG_TIMER = /next timer of c1 is '\d+', which it set at #\d+ for \d+ ms.*
 const OTHER_RETRY = /first attempt had the request in its field 'request'.*not the whole entry/;
 const SENT_ONCE = /never sent the text of r1 again.*not only the latest/;
 const NEXT_PAGE = /the output has page \d and the reply has page \d.*\+\+/;
+const USED_AGAIN = /another line at #\d+, both with number 1.*Never give a number/;
 const STANDS_STILL = /Each message of c1 has below 0.*the mistake is in the client/;
 const TAKEN_FOR_A_COPY = /That is the answer to r2.*before it adds 1/;
 
@@ -64,6 +65,12 @@ test.each<Case>([
     'a page number that rises between the output and the answer',
     NEXT_PAGE,
     edit(TIMERS, 'page = 0', 'page = 1', '++this.page', 'this.page++'),
+  ],
+  [
+    'B5',
+    'numbers that begin again',
+    USED_AGAIN,
+    edit(TIMERS, 'this.nextNumber++', '((this.nextNumber++ - 1) % 20) + 1'),
   ],
   ['B7', 'a confirmation that stays 0', STANDS_STILL, edit(TIMERS, BELOW, `Math.min(0, ${BELOW})`)],
   [
@@ -119,6 +126,7 @@ test.each<Case>([
     NEXT_PAGE,
     edit(TIMERS, 'c.answers.get(message.number)', "{ kind: 'printed', page: this.page + 1 }"),
   ],
+  ['B5', 'the numbers for a client that stops asking', USED_AGAIN, edit(TIMERS, ON_TIMER, '')],
   [
     'B7',
     'the client for a server that never deletes',
