@@ -98,7 +98,12 @@ test.each([
     /It said at #5 that it keeps an answer/,
   ],
   ['B7', 'of session.answers.keys()', 'in session.answers', /answeredBelow 1 → 5[^]*for…in/],
-  ['B7', CONFIRMED, 'const answeredBelow = 1;', /Let each message of a client say/],
+  [
+    'B7',
+    CONFIRMED,
+    'const answeredBelow = 1;',
+    /has answeredBelow 1.*the mistake is in the client/,
+  ],
   ['C1', 'next: 1,', 'next: 0,', /has never replied to anybody/],
   [
     'C1',
