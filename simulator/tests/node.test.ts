@@ -108,6 +108,12 @@ describe('a request', () => {
       }
     }
     expect(failureOf(Inventive).message).toMatch(/respond\('r7'\): no client asked n1/);
+    class Counting extends Node<never, string, string> {
+      override onStart(): void {
+        this.respond(7 as never, 'hello');
+      }
+    }
+    expect(failureOf(Counting).message).toContain('respond(7): no client asked n1');
   });
 });
 

@@ -37,8 +37,9 @@ export function unknownReceiver(to: unknown, cluster: Iterable<NodeId>): EffectR
 
 /** The error for an answer to a request that this node never got. */
 export function neverAsked(id: unknown, node: NodeId): EffectRefused {
+  const shown = typeof id === 'string' ? `'${id}'` : String(id);
   return new EffectRefused(
-    `respond('${String(id)}'): no client asked ${node} this. The id is the one that onRequest was given. To answer a message of another node, use send`,
+    `respond(${shown}): no client asked ${node} this. The id is the one that onRequest was given. To answer a message of another node, use send`,
   );
 }
 
