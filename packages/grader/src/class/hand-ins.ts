@@ -97,9 +97,10 @@ async function classFolder(
   depth = 0,
 ): Promise<Piece | undefined> {
   const within = (await top.children()).filter(({ name }) => !isSystemFile(name));
-  if (isPlatformDownload(within)) return top;
+  const solution = await solutionIn(top, lab);
+  if (isPlatformDownload(within, solution !== 'none')) return top;
   const archives = archivesIn(within);
-  switch (await solutionIn(top, lab)) {
+  switch (solution) {
     case 'tree':
       return undefined;
     case 'files':

@@ -1,3 +1,5 @@
+import { isMoodleName } from './platforms/moodle.ts';
+
 /** Extensions of archives. */
 export const ARCHIVE = /\.(zip|tar|tgz|tar\.gz)$/i;
 
@@ -35,6 +37,8 @@ function isTar(archive: Buffer): boolean {
 
 /** Files and folders that operating systems and tools create, and no student hands in. */
 export function isSystemFile(name: string): boolean {
+  // Moodle needs two names, so a student who has one may be `. Sukarno`. The `._` files are those of macOS.
+  if (isMoodleName(name)) return name.startsWith('._');
   return name.startsWith('.') || /^(__MACOSX|Thumbs\.db|desktop\.ini)$/i.test(name);
 }
 

@@ -3,7 +3,7 @@ import { ARCHIVE, isSystemFile, numberedName } from './kinds.ts';
 import { type Piece, pieceOnDisk } from './piece.ts';
 import { isBlackboardName, sortBlackboard } from './platforms/blackboard.ts';
 import { isBrightspaceName, sortBrightspace } from './platforms/brightspace.ts';
-import { canvasFiles, isCanvasName, sortCanvas } from './platforms/canvas.ts';
+import { canvasFiles, isCanvasName, isCanvasClass, sortCanvas } from './platforms/canvas.ts';
 import { isGradescopeList, sortGradescope } from './platforms/gradescope.ts';
 import { isMoodleName, sortMoodle } from './platforms/moodle.ts';
 
@@ -86,13 +86,18 @@ const PLATFORMS: readonly {
   { layout: 'canvas', filesOf: canvasFiles, sort: sortCanvas },
 ];
 
-/** Whether a platform made this folder, by the names in it. */
-export function isPlatformDownload(pieces: readonly Piece[]): boolean {
+/**
+ * Whether a platform made this folder, by the names in it.
+ *
+ * @param hasSolution the folder may be one student's, whose `backup_2026_10_05.zip` only looks like a name of Canvas
+ */
+export function isPlatformDownload(pieces: readonly Piece[], hasSolution: boolean): boolean {
+  if (hasSolution ? isCanvasClass(pieces) : pieces.some(({ name }) => isCanvasName(name)))
+    return true;
   return pieces.some(
     ({ name }) =>
       isGradescopeList(name) ||
       isMoodleName(name) ||
-      isCanvasName(name) ||
       isBlackboardName(name) ||
       isBrightspaceName(name),
   );

@@ -92,6 +92,18 @@ test('a download of Moodle, with folders and without', async () => {
   expect((await takenInBoth(flat)).handIns).toEqual(expected);
 });
 
+test.each(['/', '_'])('a name on Moodle may begin with a dot (%j)', async (between) => {
+  const folder = desk.write({
+    [`. Sukarno_88_assignsubmission_file${between}index.ts`]: 'one name',
+    [`.NET fans_89_assignsubmission_file${between}index.ts`]: 'group',
+    '._Max Born_90_assignsubmission_file': 'macOS made this file',
+  });
+  expect((await takenInBoth(folder)).handIns).toEqual([
+    ['. Sukarno_88', 'one name'],
+    ['.NET fans_89', 'group'],
+  ]);
+});
+
 test('an export of Gradescope: aliases, several documents, and students without a folder', async () => {
   const folder = desk.write(
     {
@@ -146,6 +158,16 @@ test('clones of students’ repositories, by the common prefix of their names', 
   expect(who).toEqual([{ github: 'emmy' }, { github: 'max-b' }]);
 });
 
+test('a download stays a class if the staff add a file or keep it in git', async () => {
+  const files = {
+    'ada_7_1_index.ts': 'ada',
+    'bob_8_2_raft.zip': '',
+    'index.ts': 'whose?',
+    '.git/HEAD': '',
+  };
+  expect((await takenInBoth(desk.write(files))).handIns).toContainEqual(['ada_7', 'ada']);
+});
+
 describe('a folder that a person filled', () => {
   test('is a class in spite of a loose file, and every file is named', async () => {
     const folder = desk.write({
@@ -191,6 +213,15 @@ describe('an archive of one student', () => {
     const zip = desk.zip(folder);
     expect((await takenIn(zip)).handIns).toEqual([['handed-in', 'code']]);
   });
+
+  test.each(['index.ts', 'src/index.ts', 'labs/raft/src/index.ts'])(
+    'with %s stays one submission if other files have names like those of Canvas',
+    async (index) => {
+      const others = { 'run_2026_10_05.log': '', 'notes_2026_10_05/plan.txt': '' };
+      const folder = desk.write({ [index]: 'code', ...others }, 'handed-in');
+      expect((await takenInBoth(folder)).handIns).toEqual([['handed-in', 'code']]);
+    },
+  );
 
   test('for another lab is refused with that lab’s name', async () => {
     const file = join(desk.folder, 'emmy.tar.gz');

@@ -1,5 +1,6 @@
 import type { PlatformStudent } from '../../class/records.ts';
 import type { Handed, ClassFiles } from '../class-files.ts';
+import { isSourceFile } from '../entry.ts';
 import { ARCHIVE } from '../kinds.ts';
 import { type Piece, renamed } from '../piece.ts';
 import { withOriginalNames } from './canvas-names.ts';
@@ -41,6 +42,12 @@ function parseName(whole: string): CanvasFile | undefined {
 /** Whether Canvas may have named this file. */
 export function isCanvasName(name: string): boolean {
   return parseName(name) !== undefined;
+}
+
+/** Whether Canvas' names give code or archives to several students. */
+export function isCanvasClass(pieces: readonly Piece[]): boolean {
+  const work = pieces.filter(({ name }) => ARCHIVE.test(name) || isSourceFile(name));
+  return new Set(work.flatMap(({ name }) => parseName(name)?.student ?? [])).size > 1;
 }
 
 /**
