@@ -12,7 +12,7 @@ import {
   type SubmissionManifest,
   type SubmittedHandout,
 } from './manifest.ts';
-import { archivesNear, copiesOfMain, passedOverIn } from './passed-over.ts';
+import { archivesNear, copiesOfMain, looseRivals, passedOverIn } from './passed-over.ts';
 import { type Piece, pieceOnDisk } from './piece.ts';
 import { IntakeRefused, type RefusalCode, shownName } from './refusal.ts';
 import { withPlainIndex, withPlainMain } from './renamed-index.ts';
@@ -168,6 +168,7 @@ async function solutionIn(found: Found, state: IntakeState, depth: number): Prom
   const latest = latestCopy(withManifest.length > 0 ? withManifest : packed);
   if (latest === undefined) throw refusal ?? refused;
   const ignored = [
+    ...found.files.map(({ path }) => path),
     ...found.others,
     ...found.archives.map(({ path }) => path).filter((path) => path !== latest.path),
     ...latest.submission.ignored,
@@ -179,6 +180,7 @@ async function solutionIn(found: Found, state: IntakeState, depth: number): Prom
   });
   return passingOver({ ...latest.submission, ignored: ignored.slice(0, MOST_IGNORED_LISTED) }, [
     ...others.map(({ path }) => path),
+    ...looseRivals(found, latest.path, latest.submission.files),
     ...unread,
   ]);
 }

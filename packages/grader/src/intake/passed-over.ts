@@ -48,6 +48,32 @@ export function archivesNear(
   });
 }
 
+/**
+ * The loose files beside a graded archive that may hold the student's work instead: a main file, or other code for one of its
+ * files, classes or functions. Only its folder and `src/` there count, because a copy of the course has many such names.
+ */
+export function looseRivals(
+  { files, programFiles }: Found,
+  archive: string,
+  graded: readonly { readonly path: string; readonly text: string }[],
+): string[] {
+  const folder = posix.dirname(archive);
+  const packed = graded.map(({ path, text }) => ({ path, content: Buffer.from(text) }));
+  const names = new Set(['index.ts', ...packed.map(({ path }) => nameKey(path))]);
+  const exported = new Set(packed.flatMap(exportsOf));
+  const texts = new Set(packed.map(textOf));
+  return [...files, ...programFiles]
+    .filter(({ path }) => [folder, posix.join(folder, 'src')].includes(posix.dirname(path)))
+    .filter((file) => mayBeWork(file.path) && !texts.has(textOf(file)))
+    .slice(0, MOST_SCANNED)
+    .filter((file) => {
+      const { name } = numberedName(nameKey(file.path));
+      if (names.has(name) || languageOf([name]) !== undefined) return true;
+      return exportsOf(file).some((one) => exported.has(one));
+    })
+    .map(({ path }) => path);
+}
+
 function rivalsIn({ files }: Found, solution: SolutionFolder): readonly FoundFile[] {
   const prefix = prefixOf(solution);
   const own = files.filter(({ path }) => path.startsWith(prefix));

@@ -71,3 +71,34 @@ test('an earlier copy of the archive is not named', async () => {
   const files = { 'raft.tar.gz': packed(OTHER), 'raft (1).tar.gz': packed(GRADED) };
   expect(await namedIn(files)).toEqual([]);
 });
+
+test.each([
+  ['index (1).ts', '// Mended.'],
+  ['mended.ts', OTHER],
+  ['src/server.ts', OTHER],
+  ['node.py', '# Mended.'],
+])('beside the archive that is graded, a loose %s is named', async (name, code) => {
+  expect(await namedIn({ 'raft.tar.gz': packed(GRADED, 'raft'), [name]: code })).toEqual([name]);
+});
+
+test.each([
+  ['index.ts', 'log.ts'],
+  ['node.py', 'log.py'],
+])('a loose file is named if the archive with %s has another %s', async (main, name) => {
+  const archive = desk.read(desk.tarGz(desk.write({ [main]: '', [name]: 'old' }, 'packed'), '.'));
+  const folder = desk.write({ 'raft.tar.gz': archive, [name]: 'mended' });
+  expect(await takeIn(folder, 'raft')).toMatchObject({ passedOver: [name], ignored: [name] });
+});
+
+test('copies, tests and the files of the course are not named beside the archive', async () => {
+  const files = {
+    'raft.tar.gz': packed(GRADED, 'raft'),
+    'index (1).ts': GRADED.replace('\n', '\r\n'),
+    'server.test.ts': OTHER,
+    'notes.ts': '',
+    'plot.py': '',
+    'labs/raft/starter/index.ts': OTHER,
+    'packages/cli/src/index.ts': OTHER,
+  };
+  expect(await namedIn(files)).toEqual([]);
+});
