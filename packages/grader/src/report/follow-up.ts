@@ -12,7 +12,7 @@ import { classTimeDoubts } from './class-time-doubts.ts';
 import { csvLine } from './csv.ts';
 import { doubtfulHandIns } from './doubtful-hand-ins.ts';
 import { whyNoScore } from './imported-score.ts';
-import { lackingFeedback } from './moodle-feedback.ts';
+import { feedbackFiles } from './moodle-feedback.ts';
 import { moodleRows } from './moodle.ts';
 import { reassignedFiles } from './reassigned-files.ts';
 import { guessedOrder, timeDoubts } from './time-doubts.ts';
@@ -34,13 +34,14 @@ export function followUps(book: Book): readonly FollowUp[] {
   const classTimeDoubtOf = classTimeDoubts(book.students);
   const reassigned = reassignedFiles(book.students, book.unclaimed ?? []);
   const without = new Map(moodleRows(book).leftOut.map(({ student, why }) => [student, why]));
-  const withoutFeedback = new Set(lackingFeedback(book));
+  const withoutFeedback = feedbackFiles(book).leftOut;
   const countedOf = new Map(
     book.students.map(({ student, attempt }) => [student.id, attempt?.handIn.submission]),
   );
   return book.students.flatMap((grade) => {
     const { student } = grade;
     const noRow = without.get(student);
+    const noFeedback = withoutFeedback.get(grade);
     const reasons = [
       reasonOf(grade, book),
       hasScoreSet(student, book) ? undefined : brokenHiddenTests(grade),
@@ -57,9 +58,7 @@ export function followUps(book: Book): readonly FollowUp[] {
       loweredByHand(grade, book),
       raisedAboveWorth(grade),
       noRow === undefined ? undefined : `not in moodle.csv: ${noRow}`,
-      withoutFeedback.has(grade)
-        ? 'not in moodle-feedback.zip: use the assignment’s grading worksheet as the roster'
-        : undefined,
+      noFeedback === undefined ? undefined : `not in moodle-feedback.zip: ${noFeedback}`,
     ].filter((reason) => reason !== undefined);
     return reasons.length === 0 ? [] : [{ student, why: reasons.join('; ') }];
   });

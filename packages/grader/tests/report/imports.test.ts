@@ -158,6 +158,51 @@ describe('feedback files for Moodle', () => {
     ]);
   });
 
+  it('do not begin with a dot, because Moodle skips hidden files', async () => {
+    expect(await names(aClass({ roster: [{ ...ada, name: '. Sukarno' }, bob] }))).toEqual([
+      'Sukarno_900_assignsubmission_file_report.html',
+    ]);
+  });
+
+  it('go to single students if a group on the roster has the name of its member', async () => {
+    const handIns = [handIn('Ada_900', { who: { name: 'Ada', moodleParticipant: '900' } })];
+    const roster = [
+      { ...ada, group: 'Ada' },
+      { ...bob, moodleParticipant: '901' },
+    ];
+    expect(
+      await names(book({ roster, handIns, verdicts: verdicts('hash-of-Ada_900') })),
+    ).toHaveLength(2);
+  });
+
+  describe('of an assignment for groups', () => {
+    const ofGroup = (decisions: readonly Decision[] = []): Gradebook =>
+      book({
+        roster: [
+          { ...ada, group: 'Team_3' },
+          { ...bob, group: 'Team_3' },
+          { ...eve, group: 'Team_4', moodleParticipant: '17' },
+        ],
+        handIns: [handIn('Team 3_17', { who: { name: 'Team 3', moodleParticipant: '17' } })],
+        verdicts: verdicts('hash-of-Team 3_17'),
+        decisions,
+      });
+
+    it('have the numbers of the groups, because Moodle takes every number for one', async () => {
+      expect(await names(ofGroup())).toEqual(['Team 3_17_assignsubmission_file_report.html']);
+      expect(followUps(ofGroup()).map(({ student }) => student.id)).toEqual(['eve']);
+    });
+
+    it.each([
+      decision(1, { kind: 'comment', student: 'ada', data: { text: 'Come and see me.' } }),
+      decision(1, { kind: 'override', student: 'bob', data: { points: 2 } }),
+    ])('do not show one member’s $kind to the others', async (one) => {
+      expect(await names(ofGroup([one]))).toEqual([]);
+      const left = followUps(ofGroup([one])).filter(({ why }) => why.includes('reports differ'));
+      expect(left.map(({ student }) => student.id)).toEqual(['ada', 'bob']);
+    });
+  });
+
   it('are not written if no student has a Moodle number', async () => {
     expect(await names(aClass({ roster: [bob, eve] }))).toEqual([]);
   });
