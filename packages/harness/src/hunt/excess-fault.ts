@@ -1,14 +1,14 @@
 import type { Fault } from '@netsplit/simulator';
 import type { SceneCase } from '../property/arbitrary/scene.ts';
 import { plannedFault } from '../report/script/planned-fault.ts';
-import { harmsOf, rolesHit } from './harm.ts';
+import { harmsIn, harmsOf, rolesHit } from './harm.ts';
 
 /** Each fault costs a run. */
 const MOST_TRIED = 20;
 
 /**
- * For a plan that breaks the reference: names a fault without which the reference stands. A part's model admits kinds of
- * fault, so it also admits the crash of a node that the lab takes for reliable. Such a fault is named first.
+ * For a plan that breaks the reference: names the faults without which the reference stands. A part's model admits more than
+ * one property draws, such as the crash of a node that the lab takes for reliable. Such faults are tried first.
  *
  * @param samples the cases that the property draws
  */
@@ -17,24 +17,38 @@ export async function excessFault(
   samples: readonly SceneCase[],
   stands: (plan: SceneCase) => Promise<boolean>,
 ): Promise<string | undefined> {
-  const faults = plan.faults
-    .filter((fault) => harmsOf(fault).length > 0)
-    .map((fault) => ({ fault, oddity: oddVictim(fault, plan, samples) }))
-    .toSorted((one, other) => other.oddity.length - one.oddity.length);
-  for (const { fault, oddity } of faults.slice(0, MOST_TRIED)) {
-    if (await stands({ ...plan, faults: plan.faults.filter((other) => other !== fault) }))
-      return `The reference stands without this fault: ${plannedFault(fault)}.${oddity}`;
+  const drawn = new Set(samples.flatMap(harmsIn));
+  const oddityOf = (fault: Fault): string | undefined => oddVictim(fault, plan, samples);
+  const isUnusual = (fault: Fault): boolean =>
+    oddityOf(fault) !== undefined || harmsOf(fault).some((harm) => !drawn.has(harm));
+  const harmful = plan.faults.filter((fault) => harmsOf(fault).length > 0);
+  const unusual = harmful.filter(isUnusual);
+  const trials = [
+    ...unusual.map((fault) => [fault]),
+    ...(unusual.length > 1 ? [unusual] : []),
+    ...harmful.filter((fault) => !unusual.includes(fault)).map((fault) => [fault]),
+  ];
+  for (const left of trials.slice(0, MOST_TRIED)) {
+    const faults = plan.faults.filter((fault) => !left.includes(fault));
+    if (!(await stands({ ...plan, faults }))) continue;
+    const these = left.length === 1 ? 'this fault' : 'these faults';
+    const sentence = `The reference stands without ${these}: ${left.map(plannedFault).join('; ')}.`;
+    return [sentence, ...new Set(left.flatMap((fault) => oddityOf(fault) ?? []))].join(' ');
   }
   return undefined;
 }
 
-/** A sentence if the samples have the fault only for other roles, and else an empty text. */
-function oddVictim(fault: Fault, { nodes }: SceneCase, samples: readonly SceneCase[]): string {
-  if (!('node' in fault)) return '';
+/** A sentence, if the samples have the fault only for other roles. */
+function oddVictim(
+  fault: Fault,
+  { nodes }: SceneCase,
+  samples: readonly SceneCase[],
+): string | undefined {
+  if (!('node' in fault)) return undefined;
   const role = nodes[fault.node] ?? '';
   const usual = harmsOf(fault)
     .map((harm) => rolesHit(samples, harm))
     .find((roles) => roles.length > 0 && !roles.includes(role));
-  if (usual === undefined) return '';
-  return ` The role of ${fault.node} is ${role}, and the property's own cases have such a fault only for ${usual.join(' and ')}.`;
+  if (usual === undefined) return undefined;
+  return `The role of ${fault.node} is ${role}, and the property's own cases have such a fault only for ${usual.join(' and ')}.`;
 }

@@ -177,7 +177,7 @@ function whyReferenceBreaks(
     return 'Your plan has a value that the reference or the property does not expect.';
   return score.faults === 0
     ? 'Your plan has no fault, so look at its nodes, its requests and its delayMs.'
-    : 'The run asks for more than right code can do under these faults. Ask for less, or let the faults end.';
+    : 'The run asks for more than right code can do under these faults. Try fewer or shorter ones.';
 }
 
 /** Printed when the unchanged template breaks the mutant, which does not count as caught. */
