@@ -25,7 +25,7 @@ export const oldVoteSentAsChosen: Explainer<ReplicatedLog> = (cluster, { kind, e
       sentence: `${from} had known since #${known.event} that ${valueText(known.data.command)} is chosen. Its message of #${sentBy} named its own vote of #${vote.event} instead`,
       at,
       advice:
-        'Your own vote may be of a ballot that has lost. Keep the chosen value of each slot, and send that to a replica that has missed it.',
+        'Your own vote may be of a ballot that has lost. Keep the chosen value of each slot, and send that to a replica that has missed it. If the message repeats a proposal, drop your open proposals when their ballot ends.',
     };
   }
   return undefined;
